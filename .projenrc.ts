@@ -12,8 +12,8 @@ const VERSION = '0.15.0';
 /** The cdk8s-plus line that the published package is built on. */
 const PLUS = '28';
 /** The cdk8s-plus line that `cdk8s init` gives today; the same sources are compiled and tested against it. */
-const PLUS_NEXT = 'cdk8s-plus-33@2.5.57';
-const WORKFLOW_NODE = '24.x';
+const PLUS_NEXT = 'cdk8s-plus-33@2.5.63';
+const WORKFLOW_NODE = '26.x';
 
 const project = new cdk8s.ConstructLibraryCdk8s({
   name: 'cdk8s-stateful',
@@ -40,11 +40,14 @@ const project = new cdk8s.ConstructLibraryCdk8s({
   // The oldest that the package works with; what it is built and tested with stands among devDeps.
   cdk8sVersion: '2.68.12',
   constructsVersion: '10.4.2',
-  jsiiVersion: '6.0.16',
+  jsiiVersion: '~6.0.25',
+  // jsii and typescript-eslint load the compiler's API, which TypeScript 7 lacks. Version 7 checks the types.
   typescriptVersion: '~6.0.3',
-  minNodeVersion: '20.16.0',
+  // jsii accepts no `lib` between es2023 and esnext. With `nodenext`, CommonJS may require ES modules.
+  tsconfig: { compilerOptions: { lib: ['esnext'], module: 'nodenext' } },
+  minNodeVersion: '26.0.0',
   packageManager: javascript.NodePackageManager.NPM,
-  projenVersion: '0.103.25',
+  projenVersion: '0.105.31',
   projenrcTs: true,
   githubOptions: { mergify: false, pullRequestLint: false },
   pullRequestTemplate: false,
@@ -65,37 +68,37 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     '@dprint/formatter@0.6.0',
     '@dprint/typescript@0.101.0',
     '@jest/diff-sequences@30.5.0',
-    'commander@14.0.2',
-    'js-yaml@5.5.0',
+    'commander@15.1.0',
+    'js-yaml@5.7.1',
     'picomatch@4.0.7',
-    'tar@7.5.24',
+    'tar@8.2.9',
   ],
   peerDeps: [`cdk8s-plus-${PLUS}@^2.3.4`],
   peerDependencyOptions: { pinnedDevDependency: false },
   devDeps: [
-    'cdk8s@2.70.106',
+    'cdk8s@2.70.152',
     'constructs@10.8.1',
     `cdk8s-plus-${PLUS}@2.5.6`,
     PLUS_NEXT,
-    'cdk8s-cli@2.207.60',
-    // An ES module, which Node 20.16 cannot require. scripts/build/inlined-packages.ts puts it into a chunk.
+    'cdk8s-cli@2.207.105',
+    // An ES module, which the jest of an app cannot require. scripts/build/inlined-packages.ts puts it into a chunk.
     '@exodus/bytes@1.16.0',
     // The tests read our YAML with a second parser, and the generator of the templates writes as cdk8s-cli does.
     'yaml@2.9.1',
-    'fast-check@4.10.2',
+    'fast-check@5.0.1',
     'dns-packet@5.6.1',
-    'esbuild@0.25.12',
-    'rollup@4.71.1',
+    'esbuild@0.28.2',
+    'rollup@5.2.1',
     '@swc/core@1.16.32',
     '@swc/jest@0.2.39',
-    '@typescript/native-preview@7.0.0-dev.20260707.2',
+    '@typescript/native@npm:typescript@7.1.2',
     '@types/dns-packet@5.6.5',
     '@types/picomatch@4.0.3',
     '@types/sarif@2.1.7',
-    'eslint-import-resolver-typescript@4.4.5',
+    'eslint-import-resolver-typescript@4.4.6',
     'eslint-plugin-import@2.32.0',
-    'jsii-pacmak@1.140.0',
-    'jsii-diff@1.134.0',
+    'jsii-pacmak@1.145.0',
+    'jsii-diff@1.143.0',
   ],
   publishToPypi: { distName: 'cdk8s-stateful', module: 'cdk8s_stateful' },
   npmignoreEnabled: false,
@@ -141,7 +144,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
 });
 
 // Another version of Prettier may lay the code out differently. projen adds these without versions, so they follow it.
-project.addDevDeps('prettier@3.10.3', 'eslint-plugin-prettier@5.5.7', 'eslint-config-prettier@10.2.0');
+project.addDevDeps('prettier@3.10.3', 'eslint-plugin-prettier@5.5.7', 'eslint-config-prettier@10.3.0');
 // Prettier formats the TypeScript that people write. Scripts write these files, and projen writes the JSON.
 for (const pattern of [
   '*.json',
@@ -274,10 +277,12 @@ bump.reset(script('scripts/build/release-files.ts'));
 const unbump = project.tasks.tryFind('unbump')!;
 unbump.description = 'Does nothing, because a release does not change the version';
 unbump.reset();
-// Only projen's own `bump` runs this package, which needs Node 22 and makes npm print a warning for each of its parts.
+// Only projen's own `bump` runs this package.
 project.deps.removeDependency('commit-and-tag-version');
-// projen skips `bump` after a commit named "chore(release):", but the workflow always reads its files.
-project.tryFindObjectFile('.projen/tasks.json')!.addDeletionOverride('tasks.bump.condition');
+// projen skips these tasks after a commit named "chore(release):", but the workflow always reads their files.
+for (const task of ['bump', 'release']) {
+  project.tryFindObjectFile('.projen/tasks.json')!.addDeletionOverride(`tasks.${task}.condition`);
+}
 // projen would compare with whatever a registry has under our name.
 project.tasks.tryFind('compat')!.reset(script('e2e/package/release/compat.ts'));
 project.addTask('test:packages', {
@@ -355,7 +360,7 @@ project.addTask('lint', {
   description: 'Type-check and lint everything; `eslint` fixes the formatting',
   env: { ESLINT_USE_FLAT_CONFIG: 'false', NODE_NO_WARNINGS: '1' },
   steps: [
-    { exec: `tsgo --singleThreaded -p ${EVERYTHING}` },
+    { exec: `tsc --singleThreaded -p ${EVERYTHING}` },
     { exec: `eslint --max-warnings=0 --cache --cache-location=.cache/eslint --ext=.ts ${SOURCES.join(' ')}` },
   ],
 });
@@ -372,12 +377,13 @@ project
 
 // `lint` checks the types, so the tests only need them removed, which swc does much faster than ts-jest.
 project.deps.removeDependency('ts-jest');
+// jest cannot require an ES module, so swc also turns these packages into CommonJS.
+const ES_MODULES = ['@exodus/bytes', 'commander', 'fast-check', 'pure-rand'].join('|');
 project.jest!.config.transform = {
   '\\.ts$': ['@swc/jest', { jsc: { parser: { syntax: 'typescript' }, target: 'es2022' } }],
-  // jest cannot require an ES module either.
-  '@exodus.bytes.+\\.js$': ['@swc/jest', { jsc: { target: 'es2022' } }],
+  [`/node_modules/(${ES_MODULES})/.+\\.js$`]: ['@swc/jest', { jsc: { target: 'es2022' } }],
 };
-project.jest!.config.transformIgnorePatterns = ['/node_modules/(?!@exodus/bytes/)'];
+project.jest!.config.transformIgnorePatterns = [`/node_modules/(?!(${ES_MODULES})/)`];
 
 // Tests name the package like the examples do; without this they would read what the last build left in lib/.
 project.tryFindObjectFile('test/tsconfig.json')!.addOverride('compilerOptions.paths', { 'cdk8s-stateful': ['../src'] });

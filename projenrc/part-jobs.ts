@@ -37,8 +37,8 @@ export function jobOfParts(all: readonly Part[], nodeVersion: string, timeoutMin
     steps: [
       // `compat` compiles the released commits.
       github.WorkflowSteps.checkout({ with: { fetchDepth: 0 } }),
-      { uses: 'actions/setup-node@v7.0.0', with: { 'node-version': nodeVersion } },
-      { uses: 'actions/setup-go@v7.0.0', with: { 'go-version': '1.26', 'cache': false } },
+      { uses: 'actions/setup-node@v7.2.0', with: { 'node-version': nodeVersion } },
+      { uses: 'actions/setup-go@v7.0.0', with: { 'go-version': '1.27', 'cache': false } },
       { uses: 'mamba-org/setup-micromamba@v2', with: { 'init-shell': 'none' } },
       { run: 'npm ci' },
       { if: '${{ matrix.reads }}', run: 'npm run corpus:fetch -- ${{ matrix.reads }}' },

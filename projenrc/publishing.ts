@@ -20,7 +20,7 @@ function removeSteps(job: string, first: number, ids: readonly string[]): JsonPa
 
 /** The steps after the build, in the workflows `build` and `release`. They leave both packages in dist/, and test those files. */
 export const PACKAGE_STEPS: github.workflows.JobStep[] = [
-  { name: 'Set up Python', uses: 'actions/setup-python@v7.0.0', with: { 'python-version': '3.12' } },
+  { name: 'Set up Python', uses: 'actions/setup-python@v7.1.0', with: { 'python-version': '3.15' } },
   { name: 'Build the Python package', run: 'npx projen package:python' },
   { name: 'Test the packages', run: 'npx projen test:packages' },
 ];

@@ -40,7 +40,7 @@ export function addSmokeTests(gitHub: github.GitHub, nodeVersion: string): githu
     strategy: { failFast: false, matrix: { domain: { class: [...SERVER_CLASSES] } } },
     steps: [
       github.WorkflowSteps.checkout(),
-      { uses: 'actions/setup-node@v7.0.0', with: { 'node-version': nodeVersion } },
+      { uses: 'actions/setup-node@v7.2.0', with: { 'node-version': nodeVersion } },
       { run: 'npm ci' },
       {
         uses: 'helm/kind-action@v1.14.0',

@@ -17,7 +17,7 @@ export function jobOnSystem(runner: string, nodeVersion: string, inClone: readon
     // Each command is a step, because PowerShell continues after a program has failed.
     steps: [
       github.WorkflowSteps.checkout(),
-      { uses: 'actions/setup-node@v7.0.0', with: { 'node-version': nodeVersion } },
+      { uses: 'actions/setup-node@v7.2.0', with: { 'node-version': nodeVersion } },
       ...['npm ci', ...inClone, ...createApp].map((run) => ({ run })),
       ...inApp.map((run) => ({ run, workingDirectory: '../my-app' })),
     ],

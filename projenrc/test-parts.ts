@@ -32,8 +32,7 @@ export interface Group {
   readonly parts: readonly string[];
 }
 
-/** Without a terminal, node:test prints TAP on Node 20 and 22, which is hard to read in a log. */
-const TS_NODE = ['node', '--test-reporter=spec', 'node_modules/ts-node/dist/bin.js'];
+const TS_NODE = ['node', 'node_modules/ts-node/dist/bin.js'];
 
 function script(file: string, ...args: string[]): CommandLine {
   const [folder] = file.split('/');
@@ -112,7 +111,7 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'user-start',
-    about: 'the package in new apps: from a tarball and from git, with old peers, on each line of Node',
+    about: 'the package in new apps: from a tarball, from git, and with old peers',
     minutes: 7,
     commands: [script('e2e/package/user-start/run.ts')],
   },

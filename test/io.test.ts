@@ -91,16 +91,11 @@ describe('loading a JavaScript module', () => {
     const TSX = { 'tsx/cjs.js': `process.env.${MARK} = 'tsx';` };
     const TS_NODE = { 'ts-node/index.js': `exports.register = () => { process.env.${MARK} = 'ts-node'; };` };
     const BROKEN_TS_NODE = { 'ts-node/index.js': "throw new TypeError('no fileExists');" };
-    const features = process.features as { typescript?: unknown };
-    const stock = Object.getOwnPropertyDescriptor(features, 'typescript');
     afterEach(() => {
       delete process.env[MARK];
-      delete features.typescript;
-      if (stock) Object.defineProperty(features, 'typescript', stock);
     });
 
-    const loadBeside = (packages: Record<string, string>, typescript: string | false) => {
-      Object.defineProperty(features, 'typescript', { value: typescript, configurable: true });
+    const loadBeside = (packages: Record<string, string>) => {
       const project = mkdtempSync(join(folder, 'project-'));
       for (const [file, text] of Object.entries(packages)) {
         mkdirSync(dirname(join(project, 'node_modules', file)), { recursive: true });
@@ -111,25 +106,23 @@ describe('loading a JavaScript module', () => {
     };
 
     test.each([
-      ['tsx', 'strip', TSX],
-      ['tsx', false, TSX],
-      ['ts-node', 'strip', TS_NODE],
-      ['tsx', false, { ...TSX, ...BROKEN_TS_NODE }],
-    ] as const)("is loaded with %s if Node's support for TypeScript is %s", (exported, support, packages) => {
-      expect(loadBeside(packages, support)).toEqual({ exported });
+      ['tsx', 'tsx', TSX],
+      ['ts-node', 'ts-node', TS_NODE],
+      ['tsx', 'both compilers', { ...TSX, ...BROKEN_TS_NODE }],
+    ] as const)('is loaded with %s if the project has %s', (exported, _, packages) => {
+      expect(loadBeside(packages)).toEqual({ exported });
     });
 
     test('is not blamed if the compiler cannot start', () => {
-      expect(loadBeside(BROKEN_TS_NODE, false)).toEqual({
+      expect(loadBeside(BROKEN_TS_NODE)).toEqual({
         problem: "ts-node cannot start: TypeError: no fileExists; install a current tsx in the file's project",
       });
     });
 
-    test.each([
-      ['strip', /^it cannot be loaded: no such export.*, or install tsx in the file's project/],
-      [false, /cannot load TypeScript; install ts-node or tsx in the file's project/],
-    ] as const)("needs a compiler if Node's support for TypeScript is %s", (support, problem) => {
-      expect(loadBeside({}, support)).toEqual({ problem: expect.stringMatching(problem) });
+    test('needs a compiler in the project', () => {
+      expect(loadBeside({})).toEqual({
+        problem: expect.stringMatching(/^it cannot be loaded: no such export.*, or install tsx in the file's project/),
+      });
     });
   });
 

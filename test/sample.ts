@@ -43,7 +43,7 @@ function eachOfSample(table: readonly unknown[]) {
 export const sampledTest = { each: eachOfSample as jest.Each };
 
 /** Like `test`, but it is not part of the sample. It is for a test that takes seconds because it needs a large input or many cases. */
-export function largeTest(name: string, body: () => void, timeout?: number): void {
+export function largeTest(name: string, body: jest.ProvidesCallback, timeout?: number): void {
   if (runsAllCases()) test(name, body, timeout);
 }
 

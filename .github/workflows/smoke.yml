@@ -49,10 +49,10 @@ jobs:
       - name: Checkout
         id: checkout
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
-      - id: auto_eed99646
-        uses: actions/setup-node@v7.0.0
+      - id: auto_ddf4abe2
+        uses: actions/setup-node@v7.2.0
         with:
-          node-version: 24.x
+          node-version: 26.x
       - id: auto_9db3f780
         run: npm ci
       - id: auto_5211a6be
@@ -67,7 +67,7 @@ jobs:
       - name: Upload artifact
         id: upload_artifact
         if: ${{ failure() }}
-        uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9
         with:
           name: smoke-logs-${{ matrix.class }}
           path: ${{ runner.temp }}/smoke-logs

@@ -19,14 +19,14 @@ jobs:
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
         with:
           fetch-depth: 0
-      - id: auto_eed99646
-        uses: actions/setup-node@v7.0.0
+      - id: auto_ddf4abe2
+        uses: actions/setup-node@v7.2.0
         with:
-          node-version: 24.x
+          node-version: 26.x
       - id: auto_afd3034a
         uses: actions/setup-go@v7.0.0
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - id: auto_af7a685d
         uses: mamba-org/setup-micromamba@v2

@@ -93,7 +93,7 @@ function keepLogs({ folder }: Run, context: TestContext): void {
   if (hasLogs) context.diagnostic(`The logs are in ${folder.keepLogs()}`);
 }
 
-/** If a top-level `after()` throws, Node 20 prints nothing, skips the later hooks and exits with 0. */
+/** If a top-level `after()` throws, Node skips the later hooks and exits with 0. */
 function failRun(error: unknown): void {
   console.error(error);
   process.exitCode = 1;

@@ -86,7 +86,7 @@ const forJest = process.argv.slice(2).filter((arg) => arg !== '--rest');
 const tests = testFiles(['--findRelatedTests', ...importing()]).filter((file) => testsRendering(file) !== isRest);
 if (!isRest) {
   slowTest(`src and test pass the type check with ${NEXT} ${version}`, () => {
-    expectSuccess('@typescript/native-preview/bin/tsgo', ['--noEmit', '-p', typecheckConfig()], 5);
+    expectSuccess('@typescript/native/bin/tsc', ['--noEmit', '-p', typecheckConfig()], 5);
   });
 }
 slowTest(`${tests.length} test files pass with ${NEXT} ${version}`, () => {

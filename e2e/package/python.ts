@@ -25,12 +25,12 @@ interface Synthesized {
 async function findPython(): Promise<void> {
   const outcome = await run(
     ROOT,
-    ['python3', '-c', 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 10))'],
+    ['python3', '-c', 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 15))'],
     MINUTE,
   ).catch(() => undefined);
   expect(
     outcome?.code === 0,
-    'Python 3.10 or later with its modules venv and ensurepip is missing; on Debian and Ubuntu: apt-get install python3 python3-venv',
+    'Python 3.15 or later with its modules venv and ensurepip is missing; put it on the PATH as python3',
     outcome?.output,
   );
 }

@@ -141,7 +141,7 @@ function tsconfig(): string {
     ...config.compilerOptions,
     ...COMPILER_OPTIONS,
     // The app of `cdk8s init` knows only ES2016, which lacks methods such as `flatMap()` that every supported Node.js has.
-    lib: ['es2023'],
+    lib: ['es2025'],
     // The guides have users add and remove props, and an import that is left over must not fail the synth.
     noUnusedLocals: undefined,
     noUnusedParameters: undefined,

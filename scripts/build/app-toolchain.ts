@@ -14,7 +14,7 @@ export const TOOLS = {
   '@swc/core': '^1.16.32',
   '@swc/jest': '^0.2.39',
   '@types/jest': '^30.0.0',
-  '@types/node': '^24.19.3',
+  '@types/node': '^26.6.13',
   'jest': '^30.5.2',
   'tsx': '^4.23.18',
   ...TYPESCRIPT,

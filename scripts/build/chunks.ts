@@ -102,7 +102,7 @@ function typeScript(sources: string, modules: readonly ExportedModule[]): Plugin
     name: 'typescript',
     resolveId: (name, importer) => sourceFile(importer ? resolve(dirname(importer), name) : name),
     async load(file) {
-      const { code } = await transform(readFileSync(file, 'utf8'), { loader: 'ts', target: 'node20' });
+      const { code } = await transform(readFileSync(file, 'utf8'), { loader: 'ts', target: 'node26' });
       const tags = Object.entries(tagsByFile.get(file) ?? {});
       return code + tags.map(([name, tag]) => `${name}[Symbol.for('jsii.rtti')] = ${JSON.stringify(tag)};\n`).join('');
     },

@@ -1,4 +1,4 @@
-// Turns the packages that are only published as ES modules into chunks, because Node 20.16 cannot require them.
+// Turns the ES modules that the library needs into chunks, because the jest of an app cannot require them.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
@@ -46,7 +46,7 @@ async function codeOf({ name, used, licenseFile }: InlinedModule): Promise<strin
     minify: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     write: false,
   });
   return `/*! ${name}\n\n${readFileSync(join(ROOT, licenseFile), 'utf8')}*/\n${outputFiles[0].text}`;

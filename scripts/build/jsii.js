@@ -5,9 +5,6 @@
  */
 const { dirname, join } = require('node:path');
 
-// The package supports Node 20, and jsii's banner about it says nothing about this build.
-process.env.JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION ??= '20';
-
 const { Assembler } = require(join(dirname(require.resolve('jsii')), 'assembler'));
 const { findPackageInfo } = Assembler.prototype;
 

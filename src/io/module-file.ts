@@ -19,7 +19,7 @@ const COMPILERS: readonly Compiler[] = [
   ],
 ];
 
-/** Loads a user's file in any format that this Node can read: CommonJS, ES modules, TypeScript. */
+/** Loads a user's file in any format that Node can read: CommonJS, ES modules, TypeScript. */
 export function loadModule(file: string): LoadedModule {
   const path = resolve(file);
   if (!existsSync(path)) return { problem: `there is no such file: ${path}; correct its path` };
@@ -29,7 +29,7 @@ export function loadModule(file: string): LoadedModule {
     return { exported: load(path) };
   } catch (error) {
     if (!/\.[cm]?ts$/.test(path)) return { problem: failed(error, path) };
-    // Even a Node that removes types refuses enums, imports without an extension, and plain imports of a type.
+    // Node removes types, but refuses enums, imports without an extension, and plain imports of a type.
     const compiler = COMPILERS.find(([name]) => isInstalled(name, load));
     return compiler ? compiled(path, compiler, load) : { problem: withoutCompiler(error, path) };
   }
@@ -58,22 +58,12 @@ function compiled(path: string, [name, start]: Compiler, load: NodeJS.Require): 
 }
 
 function withoutCompiler(error: unknown, path: string): string {
-  const removesTypes = (process.features as { readonly typescript?: unknown }).typescript;
-  return removesTypes
-    ? `${failed(error, path)}, or install tsx in the file's project, because Node itself loads only some TypeScript`
-    : `Node ${process.versions.node} cannot load TypeScript; install ts-node or tsx in the file's project, use Node 22.18 or later, or write JavaScript`;
+  return `${failed(error, path)}, or install tsx in the file's project, because Node itself loads only some TypeScript`;
 }
 
 /** Explains why a module cannot be loaded, with the line number if the stack trace has one for that file. */
 function failed(error: unknown, path: string): string {
-  const {
-    code,
-    message = String(error),
-    stack = '',
-  } = (error ?? {}) as { readonly code?: string; readonly message?: string; readonly stack?: string };
-  if (code === 'ERR_REQUIRE_ESM') {
-    return `Node ${process.versions.node} cannot load a file with import and export here; use require and module.exports, or use Node 20.19 or later`;
-  }
+  const { message = String(error), stack = '' } = (error ?? {}) as Partial<Error>;
   const [, line] = new RegExp(`${basename(path).replace(/[^\w]/g, '\\$&')}:(\\d+)`).exec(stack) ?? [];
   return `it cannot be loaded: ${message.split('\n')[0]}${line === undefined ? '' : ` (line ${line})`}; correct the error that this message describes`;
 }

@@ -389,7 +389,7 @@ test('adopt --out writes an app with a snapshot of the adopted StatefulSet, and 
   });
 });
 
-test('the generated code reproduces any string in a value or a key exactly, and never executes it', () => {
+test('the generated code reproduces any string in a value or a key exactly, and never executes it', async () => {
   const pieces = [
     '`',
     '${neverDefined()}',
@@ -413,7 +413,7 @@ test('the generated code reproduces any string in a value or a key exactly, and 
     .map((some) => some.join(''))
     // cdk8s can lose the blanks of a text that has nothing else when it writes YAML, and adopt then refuses: see above.
     .filter((text) => text.trim() !== '');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(texts, { minLength: 10, maxLength: 10 }), (args) => {
       // With {{ in the name of an object, a file counts as a template and is not read.
       const name = `n${args[0].replace(/\{+/g, '{')}`;

@@ -114,11 +114,11 @@ sampledTest.each([
   ['300 copies of one object', `kind: List\nitems:\n- &x {${SET}}\n${'- *x\n'.repeat(300)}`],
 ])('check does not crash on %s', (_, text) => survive(text));
 
-test('check does not crash on randomly damaged manifests', () => {
-  fc.assert(fc.property(damaged, survive), { numRuns: sampleSize(400) });
+test('check does not crash on randomly damaged manifests', async () => {
+  await fc.assert(fc.property(damaged, survive), { numRuns: sampleSize(400) });
 });
 
-test('check does not crash on a value of the wrong type anywhere in a manifest', () => {
+test('check does not crash on a value of the wrong type anywhere in a manifest', async () => {
   const lines = manifest().split('\n');
   const junk = fc.constantFrom(
     'null',
@@ -137,7 +137,7 @@ test('check does not crash on a value of the wrong type anywhere in a manifest',
     '!!binary ""',
     '{kind: List, items: [1]}',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(lines.length - 1), junk, (at, value) => {
       survive(lines.map((line, i) => (i === at ? line.replace(/: .*$|:$/, `: ${value}`) : line)).join('\n'));
     }),
@@ -145,8 +145,8 @@ test('check does not crash on a value of the wrong type anywhere in a manifest',
   );
 });
 
-test('check does not crash on random text', () => {
-  fc.assert(
+test('check does not crash on random text', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.oneof(fc.constantFrom(...PIECES), fc.string({ unit: 'grapheme' }))).map((parts) => parts.join('')),
       survive,
@@ -155,8 +155,8 @@ test('check does not crash on random text', () => {
   );
 });
 
-test('random bytes are either rejected as not being text or checked without a crash', () => {
-  fc.assert(
+test('random bytes are either rejected as not being text or checked without a crash', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       const text = decode(bytes);
       if (typeof text === 'string') survive(text);
@@ -165,8 +165,8 @@ test('random bytes are either rejected as not being text or checked without a cr
   );
 });
 
-test('a randomly damaged settings file is either read or rejected with a ConfigError', () => {
-  fc.assert(
+test('a randomly damaged settings file is either read or rejected with a ConfigError', async () => {
+  await fc.assert(
     fc.property(damage, (damages) => {
       try {
         new Check(readConfig('c.yaml', apply(SETTINGS, damages))).run();

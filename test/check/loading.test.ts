@@ -634,8 +634,8 @@ describe('converting an offset to a line and column', () => {
     expect([1, 2, 3, 4, 5].map((number) => lines.line(number))).toEqual(['ab', 'c', '', 'd', '']);
   });
 
-  test('agrees with the number of line feeds before the offset in any text', () => {
-    fc.assert(
+  test('agrees with the number of line feeds before the offset in any text', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.constantFrom('a', '\n', '\r\n', 'é')).map((parts) => parts.join('')),
         fc.nat(),

@@ -95,12 +95,12 @@ describe('a changed Corefile', () => {
     expect(outcome([coredns(old)], [coredns(next)])).toEqual([COREFILE]);
   });
 
-  test('is harmless for every change that corefile patch can make', () => {
+  test('is harmless for every change that corefile patch can make', async () => {
     const caches = ['cache', 'cache 30', cacheWith('success 10 5', 'denial 10'), cacheWith('disable denial a.example')];
     const zones = fc.subarray(['db.prod.svc.cluster.local', 'shop.svc.cluster.local', 'cluster.local'], {
       minLength: 1,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...caches), zones, fc.boolean(), (cache, names, disables) => {
         const request = disables
           ? { zones: names, disable: ['success', 'denial'] as const }

@@ -739,7 +739,7 @@ describe('diff and settings that a server stores with its data:', () => {
     );
   });
 
-  test('a setting is compared by its value, whether it comes from an argument, a variable, a script or a Secret', () => {
+  test('a setting is compared by its value, whether it comes from an argument, a variable, a script or a Secret', async () => {
     const forms = fc.constantFrom<(value: string) => Short>(
       (value) => ({ args: ['--replSet', value] }),
       (value) => ({ args: ['--replSet=$(SET)'], env: { SET: value } }),
@@ -752,7 +752,7 @@ describe('diff and settings that a server stores with its data:', () => {
       (value) => ({ file: JSON.stringify({ replSetName: value, other: 1 }) }),
     );
     const name = fc.stringMatching(/^[a-z][a-z0-9_-]{0,8}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(forms, forms, name, fc.constantFrom('', 'x'), (one, other, value, suffix) => {
         const [old, now] = [one(value), other(value + suffix)].map((each) =>
           rendering({ image: 'mongo:7.0', ...each }),
@@ -956,7 +956,7 @@ describe('diff and the mistakes that a change introduces:', () => {
     expect([without('prod'), without('other')]).toEqual([['hazard diff-namespace-removed'], []]);
   });
 
-  test('the comparison does not throw for any value in a field of the pod', () => {
+  test('the comparison does not throw for any value in a field of the pod', async () => {
     const fields = fc.constantFrom(
       'env',
       'envFrom',
@@ -969,7 +969,7 @@ describe('diff and the mistakes that a change introduces:', () => {
       'initContainers',
       'image',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fields, fc.jsonValue({ maxDepth: 2 }), (field, value) => {
         expect(() =>
           compared(etcd(3), { replicas: 2, container: { [field]: value }, pod: { [field]: value } }),

@@ -122,7 +122,7 @@ describe('a new command in the script of a Postgres container', () => {
     ]);
   });
 
-  test('never makes diff fail, whatever its text is', () => {
+  test('never makes diff fail, whatever its text is', async () => {
     const parts = [
       'rm',
       '-rf',
@@ -143,7 +143,7 @@ describe('a new command in the script of a Postgres container', () => {
       fc.constantFrom(...parts, '-name', '"', "'", '\\', '${', '*', '{a,', ';', '\n', 'A=$A$A'),
       fc.string(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 12 }), (words) => {
         expect(countIn(running(`rm -rf $PGDATA\n${words.join(' ')}`))).toBeGreaterThan(0);
       }),
@@ -468,7 +468,7 @@ describe('a deletion that a marker file keeps from running again', () => {
     expect(idOf(init('true'), init(WIPE))).toBe(ofCommand);
   });
 
-  test('is never a hazard if only a comment is added, whatever the script is', () => {
+  test('is never a hazard if only a comment is added, whatever the script is', async () => {
     const parts = [
       'if',
       'then',
@@ -487,7 +487,7 @@ describe('a deletion that a marker file keeps from running again', () => {
       '}',
     ];
     const word = fc.constantFrom(...parts, '(', ')', 'A=$A$A', 'case $A in', ';;', 'esac', '!', WIPE);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 25 }), (words) => {
         const script = `${words.join(' ')}\n${WIPE}`;
         expect(countBetween(script, `# a comment\n${script}`)).toBe(0);

@@ -25,50 +25,53 @@ const APP = { image: 'example.org/notes:1.0.0' };
 const asUser = (runAsUser: number) => ({ container: { securityContext: { runAsUser } } });
 const WIPE = { container: { lifecycle: { postStart: { exec: { command: ['sh', '-c', 'rm -rf /data/*'] } } } } };
 
-largeTest('a StatefulSet with one pod of a known server and its twin as a Deployment get the same data hazards', () => {
-  const versionOf = (image: string, directory = '/data'): fc.Arbitrary<Short & { claim: string }> =>
-    fc.record(
-      {
-        image: fc
-          .constantFrom('3.5.6', '5.0', '6.0', '7.4', '8.0', '10.11', '11.4', '17.2', '18.1', 'latest')
-          .map((tag) => `${image}:${tag}`),
-        at: fc.constantFrom(directory, directory, '/elsewhere'),
-        claim: fc.constantFrom('data', 'data', 'other'),
-        mount: fc.constantFrom({}, { subPath: 'server' }, { readOnly: true }),
-        env: fc.dictionary(
-          fc.constantFrom('POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'PGDATA'),
-          fc.constantFrom('/a', '/b'),
-        ),
-        file: fc.constantFrom('', 'fsync = off', 'appendonly yes', 'old_snapshot_threshold = 1'),
-        container: fc.constantFrom({}, asUser(1234).container, WIPE.container, {
-          livenessProbe: { exec: { command: ['sh', '-c', 'mysqladmin ping; mongo --eval 1'] } },
-        }),
-        pod: fc.constantFrom(
-          {},
-          ...['a', 'b'].map((zone) => ({ nodeSelector: { 'topology.kubernetes.io/zone': zone } })),
-        ),
-      },
-      { requiredKeys: ['image', 'at', 'claim'] },
-    );
-  const updates = fc.constantFrom(...SOFTWARE.filter(({ data }) => data)).chain(({ images, data }) => {
-    const version = versionOf(images[0], data!.find(({ directory }) => directory)?.directory);
-    return fc.tuple(version, version);
-  });
-  const seen = new Set<string>();
-  const haveSameHazards = (versions: Array<Short & { claim: string }>): void => {
-    const [ofSet, ofDeployment] = [asSet, asDeployment].map((render) =>
-      outcomeOf(render(versions[0]), render(versions[1])).hazards.map(({ ruleId, path, message }) => [
-        ruleId,
-        path,
-        message,
-      ]),
-    );
-    expect(ofDeployment).toEqual(ofSet);
-    for (const [ruleId] of ofSet) seen.add(ruleId);
-  };
-  fc.assert(fc.property(updates, haveSameHazards), { seed: seed(), numRuns: 300 });
-  expect([...seen]).toEqual(expect.arrayContaining(['diff-data-format', 'diff-data-moved']));
-});
+largeTest(
+  'a StatefulSet with one pod of a known server and its twin as a Deployment get the same data hazards',
+  async () => {
+    const versionOf = (image: string, directory = '/data'): fc.Arbitrary<Short & { claim: string }> =>
+      fc.record(
+        {
+          image: fc
+            .constantFrom('3.5.6', '5.0', '6.0', '7.4', '8.0', '10.11', '11.4', '17.2', '18.1', 'latest')
+            .map((tag) => `${image}:${tag}`),
+          at: fc.constantFrom(directory, directory, '/elsewhere'),
+          claim: fc.constantFrom('data', 'data', 'other'),
+          mount: fc.constantFrom({}, { subPath: 'server' }, { readOnly: true }),
+          env: fc.dictionary(
+            fc.constantFrom('POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'PGDATA'),
+            fc.constantFrom('/a', '/b'),
+          ),
+          file: fc.constantFrom('', 'fsync = off', 'appendonly yes', 'old_snapshot_threshold = 1'),
+          container: fc.constantFrom({}, asUser(1234).container, WIPE.container, {
+            livenessProbe: { exec: { command: ['sh', '-c', 'mysqladmin ping; mongo --eval 1'] } },
+          }),
+          pod: fc.constantFrom(
+            {},
+            ...['a', 'b'].map((zone) => ({ nodeSelector: { 'topology.kubernetes.io/zone': zone } })),
+          ),
+        },
+        { requiredKeys: ['image', 'at', 'claim'] },
+      );
+    const updates = fc.constantFrom(...SOFTWARE.filter(({ data }) => data)).chain(({ images, data }) => {
+      const version = versionOf(images[0], data!.find(({ directory }) => directory)?.directory);
+      return fc.tuple(version, version);
+    });
+    const seen = new Set<string>();
+    const haveSameHazards = (versions: Array<Short & { claim: string }>): void => {
+      const [ofSet, ofDeployment] = [asSet, asDeployment].map((render) =>
+        outcomeOf(render(versions[0]), render(versions[1])).hazards.map(({ ruleId, path, message }) => [
+          ruleId,
+          path,
+          message,
+        ]),
+      );
+      expect(ofDeployment).toEqual(ofSet);
+      for (const [ruleId] of ofSet) seen.add(ruleId);
+    };
+    await fc.assert(fc.property(updates, haveSameHazards), { seed: seed(), numRuns: 300 });
+    expect([...seen]).toEqual(expect.arrayContaining(['diff-data-format', 'diff-data-moved']));
+  },
+);
 
 describe('a known server in a Deployment with a PVC', () => {
   test.each<[string, string[], Short, Short & { claim?: string }]>([

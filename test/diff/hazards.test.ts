@@ -474,8 +474,8 @@ describe('changes to how long a server retains data', () => {
     ['a shorter period in Loki while retention is disabled', false, loki('744h', false), loki('7d', false)],
   ]);
 
-  test('durations and sizes are parsed with their units, and an unknown unit gives NaN', () => {
-    fc.assert(
+  test('durations and sizes are parsed with their units, and an unknown unit gives NaN', async () => {
+    await fc.assert(
       fc.property(fc.nat(999), fc.nat(999), (a, b) => {
         expect([durationOf(`${a}d${b}m`), sizeOf(`${a}MB`), durationOf(`${a}x`), sizeOf(`${b}x`)]).toEqual([
           a * 86400 + b * 60,

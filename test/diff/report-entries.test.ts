@@ -340,9 +340,9 @@ describe('the changed lines in a diff report', () => {
     expect(shown(changedScriptLines(from, to))[1]).toMatch(/^\+ run a+\[…unchanged\]a+ 2 z+\[…unchanged\]$/);
   });
 
-  test('are enough to turn any old text into the new one', () => {
+  test('are enough to turn any old text into the new one', async () => {
     const lines = fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(lines, lines, (old, next) => {
         const patched = [...old];
         for (const { oldStart, oldEnd, start, end } of hunksOf(old, next).reverse()) {

@@ -258,7 +258,7 @@ describe('the guides to checking and CI', () => {
     const [app, , scanning, gitlab] = blocks('docs/guides/ci.md', 'yaml').map((block) => parse(block));
     expect(app.jobs.manifests.steps.map(({ uses, run }: any) => uses ?? run)).toEqual([
       'actions/checkout@v7.0.1',
-      'actions/setup-node@v7.0.0',
+      'actions/setup-node@v7.2.0',
       'npm ci',
       'npm run build',
       'npx cdk8s-stateful check dist/ --format github --require-build',

@@ -71,7 +71,7 @@ test('every TypeScript snippet of the documentation compiles', () => {
       paths: { 'cdk8s-stateful': [join(ROOT, 'src')] },
     };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
-    const { status, stdout } = spawnSync('npx --no -- tsgo --singleThreaded', {
+    const { status, stdout } = spawnSync('npx --no -- tsc --singleThreaded', {
       cwd: folder,
       encoding: 'utf8',
       shell: true,

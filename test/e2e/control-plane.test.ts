@@ -74,8 +74,8 @@ describe('the IP addresses of the test control plane', () => {
     ]);
   });
 
-  test('are unique for each pod, and never collide with that of a node', () => {
-    fc.assert(
+  test('are unique for each pod, and never collide with that of a node', async () => {
+    await fc.assert(
       fc.property(fc.nat(64_007), fc.nat(64_007), (a, b) => {
         expect(podAddress(a) === podAddress(b)).toBe(a === b);
         expect(podAddress(a)).toMatch(/^198\.18\.(?!25[2-5]\.)\d+\.(?!0$|255$)\d+$/);

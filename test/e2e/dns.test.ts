@@ -243,7 +243,7 @@ describe('the stub API server for CoreDNS', () => {
   test('answers a watch with sendInitialEvents with the current objects, a bookmark, and then every change', async () => {
     const answer = await fetch(`${api.url}${SLICES}?watch=true&sendInitialEvents=true`);
     const lines = createInterface({ input: Readable.fromWeb(answer.body as any) })[Symbol.asyncIterator]();
-    const next = async () => JSON.parse((await lines.next()).value);
+    const next = async () => JSON.parse((await lines.next()).value!);
     expect((await next()).type).toBe('ADDED');
     expect(await next()).toMatchObject({
       type: 'BOOKMARK',

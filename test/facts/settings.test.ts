@@ -31,8 +31,8 @@ describe.each(sample(VERSIONS, 2))('checking the settings of %s %s', (id, versio
     .constantFrom(...settings.filter(({ kind }) => kind !== 'text'))
     .chain((setting) => fc.tuple(fc.constant(setting.name), fc.oneof(valueFor(setting), fc.string())));
 
-  test('never throws for any value, and a value that it suggests gets no warning', () => {
-    fc.assert(
+  test('never throws for any value, and a value that it suggests gets no warning', async () => {
+    await fc.assert(
       fc.property(written, ([name, value]) => {
         const { meant, message = '' } = mistake(id, version, name, value) ?? {};
         expect(message.replace(JSON.stringify(value), '')).not.toMatch(/undefined|NaN/);
@@ -68,8 +68,8 @@ describe('a Kubernetes quantity such as 1Gi in a server setting', () => {
     ['etcd', '3.6.16', 'quota-backend-bytes'],
     ['kafka', '4.3.1', 'log.retention.bytes'],
     ['prometheus', '3.13.2', 'storage.tsdb.retention.size'],
-  ])('gets a suggestion that writes the same number of bytes in units that %s accepts', (id, version, name) => {
-    fc.assert(
+  ])('gets a suggestion that writes the same number of bytes in units that %s accepts', async (id, version, name) => {
+    await fc.assert(
       fc.property(quantity, ([whole, fraction, power]) => {
         const { meant } = mistake(id, version, name, `${whole}${fraction}${' KMG'[power]}i`)!;
         const [, digits, prefix] = /^(\d+)(?:([KMG])B)?$/.exec(meant!.toUpperCase())!;
@@ -79,9 +79,9 @@ describe('a Kubernetes quantity such as 1Gi in a server setting', () => {
   });
 });
 
-test('a size in a Postgres setting is checked by its number of bytes, whatever its unit and number base', () => {
+test('a size in a Postgres setting is checked by its number of bytes, whatever its unit and number base', async () => {
   // work_mem takes 64kB or more.
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 200 }), (kibibytes) => {
       const bases = [`${kibibytes}`, `0${kibibytes.toString(8)}`, `0x${kibibytes.toString(16)}`];
       const spellings = [...bases, `${kibibytes} kB`, `${kibibytes * 1024}B`, `${kibibytes / 1024}MB`];

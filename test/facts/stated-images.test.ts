@@ -108,10 +108,10 @@ describe('the values of an entry', () => {
     );
   });
 
-  test('any value gives facts or problems, and never an exception', () => {
+  test('any value gives facts or problems, and never an exception', async () => {
     const field = fc.constantFrom('user', 'runAs', 'dataDirectories', 'volumes', 'builtFrom');
     const section = fc.dictionary(fc.oneof(fc.constant(APP), fc.string()), fc.dictionary(field, fc.anything()));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(section, fc.anything()), (value) => {
         const { images, problems } = readImages(value);
         const statesSomething = [...images.entries.values()].every((facts) => Object.keys(facts).length > 0);

@@ -157,8 +157,8 @@ describe('the stable id that is derived from a DNS name', () => {
     expect(stableUuid('kafka-0.kafka.prod.svc.cluster.local')).toBe('e2abcaf8-de3d-4d26-99db-420e009bc97b');
   });
 
-  test('is a version 4 UUID in 22 characters of base64url, and never begins with a dash', () => {
-    fc.assert(
+  test('is a version 4 UUID in 22 characters of base64url, and never begins with a dash', async () => {
+    await fc.assert(
       fc.property(fc.string(), (name) => {
         const id = stableId(name);
         const bytes = Buffer.from(id, 'base64url');

@@ -122,8 +122,8 @@ describe('the edit distance', () => {
     expect(distance('a', 'abcdef', 3)).toBe(3);
   });
 
-  test('changes by at most one when a letter is appended to one word', () => {
-    fc.assert(
+  test('changes by at most one when a letter is appended to one word', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ maxLength: 8 }),
         fc.string({ maxLength: 8 }),

@@ -575,8 +575,8 @@ describe('the reader of configuration files', () => {
   const word = fc.stringMatching(/^k[a-z_]{1,6}$/);
   const some = <T>(value: fc.Arbitrary<T>) => fc.dictionary(word, value, { minKeys: 1, maxKeys: 3 });
 
-  test('finds the same settings in YAML, JSON and INI', () => {
-    fc.assert(
+  test('finds the same settings in YAML, JSON and INI', async () => {
+    await fc.assert(
       fc.property(some(some(word)), (sections) => {
         const lines = (section: string, prefix = '') =>
           Object.entries(sections[section]).map(([key, value]) => `${prefix}${key} = ${value}`);
@@ -598,8 +598,8 @@ describe('the reader of configuration files', () => {
     );
   });
 
-  test('does not throw on arbitrary text', () => {
-    fc.assert(
+  test('does not throw on arbitrary text', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...'a {}[]<>"\n:=,;-') }), (file) =>
         Array.isArray(configEntries(file)),
       ),

@@ -49,10 +49,10 @@ describe('the schedule of a backup', () => {
   });
 });
 
-test('readSchedule() gives only hours that exist, and at least one unless it finds a mistake', () => {
+test('readSchedule() gives only hours that exist, and at least one unless it finds a mistake', async () => {
   const piece = fc.constantFrom('*', '?', '-', '/', '0', '2', '9', '+', 'x');
   const part = fc.array(piece, { minLength: 1, maxLength: 5 }).map((pieces) => pieces.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(part, (hour) => {
       const { values, mistakes } = readSchedule(`0 ${hour} * * *`)![1];
       expect([...values].filter((value) => !Number.isInteger(value) || value < 0 || value > 23)).toEqual([]);

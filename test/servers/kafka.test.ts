@@ -293,7 +293,7 @@ describe('Kafka with little memory', () => {
   });
 });
 
-testOnLinux('the probe parses any generated Kafka Metadata response, and fails on a truncated one', () => {
+testOnLinux('the probe parses any generated Kafka Metadata response, and fails on a truncated one', async () => {
   const int = (size: number, value: number) =>
     Array.from({ length: size }, (_, at) => Math.floor(value / 256 ** (size - 1 - at)) % 256);
   const text = (value: string | null) =>
@@ -310,7 +310,7 @@ testOnLinux('the probe parses any generated Kafka Metadata response, and fails o
   const [id, name] = [fc.nat(100000), fc.stringMatching(/^[\w.-]{1,20}$/)];
   const ids = fc.array(id, { maxLength: 3 });
   const topic = fc.tuple(name, fc.array(fc.tuple(ids, ids), { maxLength: 3 }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(id, fc.option(name)), { maxLength: 3 }),
       fc.array(topic, { maxLength: 3 }),

@@ -38,7 +38,7 @@ describe('withoutCommentLines()', () => {
     expect(withoutCommentLines(script)).toBe(script);
   });
 
-  testOnLinux('does not change how bash reads a generated script', () => {
+  testOnLinux('does not change how bash reads a generated script', async () => {
     const filler = fc.constantFrom('', '\n', '  \n', '# why\n', "  # it's\n", '# "\n', '# cat <<END\n', '# \\\n');
     const command = fc.constantFrom<(lines: string) => string>(
       (lines) => `one |\n${lines}two\n`,
@@ -51,7 +51,9 @@ describe('withoutCommentLines()', () => {
       (lines) => `echo \${#1} $# a#b # why\n${lines}`,
     );
     const step = fc.tuple(filler, command, filler).map(([before, write, inside]) => before + write(inside));
-    const scripts = fc.sample(fc.array(step, { minLength: 1, maxLength: 6 }), 300).map((steps) => steps.join(''));
+    const scripts = (await fc.sample(fc.array(step, { minLength: 1, maxLength: 6 }), { numRuns: 300 })).map((steps) =>
+      steps.join(''),
+    );
     expect(asBashReads(scripts.map(withoutCommentLines))).toBe(asBashReads(scripts));
   });
 });

@@ -388,10 +388,10 @@ describe('the complete identity snapshot compared with diff', () => {
       expect(edits.length - unnoticed.length).toBeGreaterThan(100);
     });
 
-    test('the snapshot changes whenever diff reports a hazard or a rejected change, also after an earlier random edit', () => {
+    test('the snapshot changes whenever diff reports a hazard or a rejected change, also after an earlier random edit', async () => {
       const some = (maxLength: number) => fc.array(fc.constantFrom(...edits), { minLength: 1, maxLength });
       let dangerous = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(some(1), some(2), (first, second) => {
           const [before, after] = [edited(base, first), edited(base, [...first, ...second])];
           const known = snapshotOf(before);
@@ -407,13 +407,13 @@ describe('the complete identity snapshot compared with diff', () => {
       expect(dangerous).toBeGreaterThan(10);
     });
 
-    test('the snapshot stays the same for a new image, new resources and other labels', () => {
+    test('the snapshot stays the same for a new image, new resources and other labels', async () => {
       const word = fc.stringMatching(/^[a-z]{1,8}$/);
       const image = fc.oneof(
         fc.constantFrom('postgres:18.1', 'redis:8.2'),
         word.map((name) => `example.com/${name}:1`),
       );
-      fc.assert(
+      await fc.assert(
         fc.property(image, fc.integer({ min: 1, max: 64 }), word, word, (newImage, gibibytes, key, value) => {
           const after = edited(base, []);
           const label = { [`example.com/${key}`]: value };

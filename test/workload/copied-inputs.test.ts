@@ -55,8 +55,8 @@ describe('changing every input after its call leaves the manifests as they are',
 
   sampledTest.each(CHOICES)('for $group: $option ($value)', (choice) => expectSameOutcome([choice]));
 
-  test('for any combination of the options of a workload', () => {
-    fc.assert(fc.property(combinations(30), expectSameOutcome), { numRuns: sampleSize(40) });
+  test('for any combination of the options of a workload', async () => {
+    await fc.assert(fc.property(combinations(30), expectSameOutcome), { numRuns: sampleSize(40) });
   });
 
   test('for containers, volumes and spread constraints', () => {

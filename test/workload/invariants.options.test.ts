@@ -1,6 +1,8 @@
 import { App, Chart, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import * as fc from 'fast-check';
+import { sampleSize, sampledTest, seed } from '../sample';
+import { chart, db, pod } from '../support';
 import {
   CHOICES,
   type Choice,
@@ -21,8 +23,6 @@ import {
   PodDefaults,
   StatefulWorkload,
 } from '../../src';
-import { sampleSize, sampledTest, seed } from '../sample';
-import { chart, db, pod } from '../support';
 
 const ofKind = ({ objects }: Outcome, kind: string): any[] => objects.filter((object) => object.kind === kind);
 const hasFinding = ({ findings }: Outcome, ...ids: string[]): boolean =>
@@ -76,7 +76,7 @@ describe('each option changes the manifests, gets a finding, or is listed with t
       );
     };
     // Each option is tried alone, and then in combinations of its own.
-    fc.assert(fc.property(combinations(15), hasEffect), {
+    return fc.assert(fc.property(combinations(15), hasEffect), {
       examples: [[[]]],
       numRuns: 3,
       seed: seed() * CHOICES.length + CHOICES.indexOf(choice),
@@ -171,11 +171,11 @@ describe('for any accepted combination of options', () => {
   );
 });
 
-test('a quorum keeps its majority at every size, or gets a finding', () => {
+test('a quorum keeps its majority at every size, or gets a finding', async () => {
   const valuesOf = (name: string) => fc.constantFrom(...CHOICES.filter((choice) => nameOf(choice) === name));
   const sizes = fc.oneof(valuesOf('props.autoscale'), valuesOf('props.replicas'));
-  fc.assert(
-    fc.property(sizes, valuesOf('props.members'), valuesOf('props.disruption'), (...choices) => {
+  await fc.assert(
+    fc.property(fc.tuple(sizes, valuesOf('props.members'), valuesOf('props.disruption')), (choices) => {
       const declared = declare(choices);
       const { members, autoscale, replicas } = declared.given.props!;
       const outcome = outcomeOf(declared);

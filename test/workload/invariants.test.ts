@@ -2,9 +2,6 @@ import { Chart, Size, Testing, Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 import * as fc from 'fast-check';
-import { sampleSize } from '../sample';
-import { chart, db, refusal, ruleIds } from '../support';
-import { build, Declaration, declarations, render, madeValid } from './arbitraries/declaration';
 import {
   ExternalTrafficPolicy,
   IpFamily,
@@ -15,6 +12,9 @@ import {
   TerminationMessagePolicy,
   UpdatePolicy,
 } from '../../src';
+import { sampleSize } from '../sample';
+import { chart, db, refusal, ruleIds } from '../support';
+import { build, Declaration, declarations, render, madeValid } from './arbitraries/declaration';
 
 describe('for any valid generated StatefulWorkload', () => {
   const renderings = new Map<string, ReturnType<typeof render>>();
@@ -148,8 +148,8 @@ describe('for any valid generated StatefulWorkload', () => {
     }),
   );
 
-  test('two synths give the same bytes', () => {
-    fc.assert(
+  test('two synths give the same bytes', async () => {
+    await fc.assert(
       fc.property(declarations.map(madeValid), (d) => {
         const chart = new Chart(Testing.app(), 'test');
         build(chart, d);
@@ -159,9 +159,9 @@ describe('for any valid generated StatefulWorkload', () => {
     );
   });
 
-  test('the manifests do not depend on the construct path', () => {
+  test('the manifests do not depend on the construct path', async () => {
     const paths = fc.array(fc.stringMatching(/^[a-z]{1,8}$/), { maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(declarations.map(madeValid), paths, fc.stringMatching(/^[a-z]{1,8}$/), (d, path, chartId) => {
         const at = (id: string, ids: string[]) => {
           const chart = new Chart(Testing.app(), id);
@@ -256,8 +256,8 @@ describe('for any valid generated StatefulWorkload with peer Services', () => {
     }),
   );
 
-  test('scaling up adds one Service for each new pod, and leaves the existing Services unchanged', () => {
-    fc.assert(
+  test('scaling up adds one Service for each new pod, and leaves the existing Services unchanged', async () => {
+    await fc.assert(
       fc.property(withPeers, fc.integer({ min: 1, max: 5 }), (d, more) => {
         const [small, large] = [d, { ...d, replicas: d.replicas + more }].map((of) =>
           render(of).peers.map((service) => Yaml.stringify(service)),

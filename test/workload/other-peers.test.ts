@@ -63,9 +63,9 @@ describe('otherPeers() in a script', () => {
     expect(findingsWith('otherPeers')).toEqual(findingsWith('peers'));
   });
 
-  test('prints the same text as a file gets, whatever characters the entries and the separator have', () => {
+  test('prints the same text as a file gets, whatever characters the entries and the separator have', async () => {
     const texts = fc.array(fc.constantFrom(...'a \'"$`\\%;)(*#\n-')).map((letters) => letters.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(texts, { maxLength: 4 }), texts, fc.nat(4), (entries, separator, own) => {
         const peers = { members: entries.map((entry, index) => ({ pod: `db-${index}`, entry })), separator };
         const printed = printedIn(`db-${own}`, `printf %s "${otherPeersInShell(peers, 'POD_NAME')}"`);

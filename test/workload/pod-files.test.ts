@@ -51,8 +51,8 @@ describe('addPodFile()', () => {
     expect(files(template, {}, { literals: ['{id}'] })['db-0_etc_db.conf']).toBe(expected);
   });
 
-  test('leaves any JSON without placeholders as it is', () => {
-    fc.assert(
+  test('leaves any JSON without placeholders as it is', async () => {
+    await fc.assert(
       fc.property(fc.json(), (json) => {
         expect(fillFile(json, { value: () => 'filled', reason: () => '' })).toBe(json);
       }),

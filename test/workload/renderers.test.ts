@@ -60,8 +60,8 @@ describe('the shell command that byOrdinal() renders', () => {
     expect([status, stderr.trim()]).toEqual([64, 'no command for redis-1']);
   });
 
-  test('quotes any string so that a real shell reads it as one word', () => {
-    fc.assert(
+  test('quotes any string so that a real shell reads it as one word', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           fc.string({ unit: 'grapheme' }).filter((s) => !s.includes('\0')),

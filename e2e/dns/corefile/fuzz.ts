@@ -30,16 +30,21 @@ export async function fuzz<Input>(
   const total = Math.max(count, examples.length);
   const progress = new Progress(name, total);
   const tally = new Tally();
-  const property = fc.asyncProperty(inputs, async (input) => {
+  const property = fc.property(inputs, async (input) => {
     const wrong = await check(input, tally);
     progress.step();
     if (wrong !== undefined) throw new Error(wrong);
   });
-  const { failed, numRuns, counterexample, counterexamplePath, errorInstance } = await fc.check(property, {
+  const details = Promise.withResolvers<fc.RunDetails<[Input]>>();
+  await fc.assert(property, {
     seed,
     numRuns: total,
     examples: examples.map((each) => [each]),
+    // The default plugins would throw for a failure, which is reported below instead.
+    noDefaultPlugins: true,
+    plugins: [() => ({ onAllRunsComplete: details.resolve })],
   });
+  const { failed, numRuns, counterexample, counterexamplePath, errorInstance } = await details.promise;
   const failures = meets
     .filter((what) => !failed && tally.of(what) === 0)
     .map((what) => `nothing was ${what}, so nothing is proved`);

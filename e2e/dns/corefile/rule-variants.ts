@@ -126,11 +126,11 @@ function texts(): string[] {
 }
 
 /** Random Corefiles that the rules say CoreDNS rejects, with a few for each combination of rules. */
-function accused(): string[] {
+async function accused(): Promise<string[]> {
   const some = new Map<string, number>();
   const random = [
-    ...fc.sample(corefiles, { numRuns: 400, seed: SEED }),
-    ...fc.sample(soup, { numRuns: 2000, seed: SEED }),
+    ...(await fc.sample(corefiles, { numRuns: 400, seed: SEED })),
+    ...(await fc.sample(soup, { numRuns: 2000, seed: SEED })),
   ];
   return random.filter((text) => {
     const ids = [...new Set(errorsOf(text))].join();
@@ -152,7 +152,7 @@ function errorsOf(text: string): string[] {
  */
 export async function proveVariants(run: Run): Promise<Part> {
   const api = await StubApi.start();
-  const all = [...texts(), ...accused()];
+  const all = [...texts(), ...(await accused())];
   const failures: string[] = [];
   let refused = 0;
   await atATime(all, async (variant) => {

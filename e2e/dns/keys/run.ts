@@ -35,7 +35,11 @@ const anyStep = fc.record({
   services: fc.subarray(SERVICES, { minLength: 1 }),
 });
 
-const SEQUENCES: Readonly<Record<string, readonly Step[]>> = {
+async function randomStepsAfterUpgrade(): Promise<Step[]> {
+  return [released('redis.prod'), ...(await fc.sample(anyStep, { seed: 7, numRuns: 10 }))];
+}
+
+const SEQUENCES: Readonly<Record<string, readonly Step[] | Promise<readonly Step[]>>> = {
   'a first Service is added and removed': [shop('redis.prod'), shop('etcd.prod', 'redis.prod'), shop('redis.prod')],
   'only the library is upgraded': [released('etcd.prod', 'redis.prod'), shop('etcd.prod', 'redis.prod')],
   'an upgrade adds a first Service': [released('redis.prod'), shop('etcd.prod', 'redis.prod')],
@@ -47,7 +51,7 @@ const SEQUENCES: Readonly<Record<string, readonly Step[]>> = {
     search('redis.prod', 'zk.test'),
     shop('etcd.prod'),
   ],
-  'random steps follow an upgrade': [released('redis.prod'), ...fc.sample(anyStep, { seed: 7, numRuns: 10 })],
+  'random steps follow an upgrade': randomStepsAfterUpgrade(),
 };
 
 const cluster = shared(
@@ -121,7 +125,7 @@ for (const { id } of PLATFORMS.filter(({ delivery }) => delivery === 'own-server
     slowTest(`${id}: CoreDNS starts and caches no listed Service when ${name}`, async () => {
       const configMap = await emptyConfigMap(id);
       const listed = new Map<string, readonly string[]>();
-      for (const { app, services, isReleased } of steps) {
+      for (const { app, services, isReleased } of await steps) {
         await (isReleased ? configMap.patchAsReleased(services) : configMap.patch(services));
         listed.set(app, services);
         await requireUncached(id, await configMap.keys(), [...listed.values()].flat());

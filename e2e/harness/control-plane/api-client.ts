@@ -33,10 +33,7 @@ const MERGE = 'application/merge-patch+json';
 const APPLY = 'application/apply-patch+yaml';
 
 /**
- * A minimal client for the API server.
- *
- * Version 2.0.1 of `@kubernetes/client-node` needs undici 8, which requires Node 22.19 and does not load on Node 20.
- * Node's built-in fetch does not accept a custom CA.
+ * A minimal client for the API server. It does not use Node's built-in fetch, which accepts no CA for a single request.
  */
 export class ApiClient {
   private readonly agent: http.Agent;

@@ -7,7 +7,6 @@ import { parseArgs } from 'util';
 import { type Outcome, check, diff, git, kustomizeBuild, putKustomizeOnPath, switchTo } from './commands';
 import { compareWithOriginals } from './same-builds';
 import { inputRule } from '../../../src/check/engine/input/input-rules';
-import { groupBy } from '../../../src/model/values/collections';
 import type { Json } from '../../../src/model/values/json';
 import { PLACES } from '../../harness/corpus/places';
 import type { Run } from '../../harness/process/run';
@@ -162,7 +161,9 @@ for (const repository of repositoriesOf(SAMPLES)) {
 if (positionals.length === 0) {
   slowTest('some apps have been built and compared', () => {
     for (const [title, outcomes] of Object.entries(tallies)) {
-      for (const [outcome, all] of groupBy(outcomes, (each) => each)) console.log(`${title}: ${all.length} ${outcome}`);
+      for (const [outcome, all] of Map.groupBy(outcomes, (each) => each)) {
+        console.log(`${title}: ${all.length} ${outcome}`);
+      }
     }
     ok(tallies.apps.includes('the same') && tallies.copies.includes('the same'));
     if (tallies.commits.length < COMMITS) {

@@ -6,7 +6,6 @@ import * as fc from 'fast-check';
 import { type ToStringOptions, stringify } from 'yaml';
 import { App, type Files } from './app';
 import { compareWithOriginals } from './same-builds';
-import { groupBy } from '../../../src/model/values/collections';
 import type { Json } from '../../../src/model/values/json';
 import { slowTest } from '../../harness/slow-test';
 
@@ -96,14 +95,14 @@ function spellings(): fc.Arbitrary<Files> {
 export function declareSpellings(): void {
   slowTest('the copy of a generated spelling builds or fails as the original does', async (run) => {
     const app = new App(run);
-    const cases = fc.sample(fc.noBias(spellings()), SAMPLE);
+    const cases = await fc.sample(fc.noBias(spellings()), SAMPLE);
     for (const [i, files] of cases.entries()) {
       for (const [name, text] of Object.entries(files)) app.write({ [`cases/${i}/${name}`]: text });
     }
     const results = await compareWithOriginals(
       cases.map((_, i) => realpathSync(app.path(`cases/${i}/kustomization.yaml`))),
     );
-    const byLikeness = groupBy([...results], ([, likeness]) => likeness);
+    const byLikeness = Map.groupBy([...results], ([, likeness]) => likeness);
     console.log([...byLikeness].map(([likeness, all]) => `${all.length} ${likeness}`).join(', '));
     const different = (byLikeness.get('different') ?? []).map(([folder]) =>
       JSON.stringify(cases[Number(basename(folder))]),

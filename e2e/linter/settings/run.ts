@@ -42,8 +42,8 @@ for (const id of ids) {
     continue;
   }
   for (const version of VERSIONS[id as Program['id']]) {
-    slowTest(`the warnings about settings agree with ${id} ${version}`, (run) => {
-      expectNone(compareWithTable(programOf(id as Program['id'], version, run), sample));
+    slowTest(`the warnings about settings agree with ${id} ${version}`, async (run) => {
+      expectNone(await compareWithTable(programOf(id as Program['id'], version, run), sample));
     });
   }
 }

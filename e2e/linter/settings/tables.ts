@@ -27,19 +27,19 @@ const CHECKED_FURTHER = new Set([
 const LISTS = ['save', 'client-output-buffer-limit'];
 
 /** Compares the warnings with the answers of a program, and returns the differences. */
-export function compareWithTable(program: Program, sample: { seed: number; numRuns: number }): string[] {
+export async function compareWithTable(program: Program, sample: { seed: number; numRuns: number }): Promise<string[]> {
   const { id, version } = program;
   const all = [...knownSettings(id, versionOf(version)!)!.settings.values()];
   // Skip `appendonly`, because every test of Redis uses it to stop the server. The class rejects that setting anyway.
   const typed = all.filter(({ kind, name }) => (kind !== 'text' && name !== 'appendonly') || LISTS.includes(name));
   const cases = [
     ...typed.flatMap((setting) => edgeValues(setting).map((value) => [setting, value] as const)),
-    ...fc.sample(
+    ...(await fc.sample(
       ofEachKind(typed).chain((setting) => fc.tuple(fc.constant(setting), valueFor(setting))),
       sample,
-    ),
+    )),
   ];
-  const names = fc.sample(misspelt(all), { ...sample, numRuns: Math.ceil(sample.numRuns / 20) });
+  const names = await fc.sample(misspelt(all), { ...sample, numRuns: Math.ceil(sample.numRuns / 20) });
   const verdicts = [
     ...cases.map(([{ name }, value]) => compareValue(program, name, value)),
     ...names.map((name) => compareName(program, name)),

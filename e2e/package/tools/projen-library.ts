@@ -60,7 +60,7 @@ function writeProject(outdir: string, options: object): string {
     projenVersion: installedVersion('projen'),
     jsiiVersion: installedVersion('jsii'),
     typescriptVersion: installedVersion('typescript'),
-    minNodeVersion: '20.19.0',
+    minNodeVersion: '26.0.0',
     packageManager: javascript.NodePackageManager.NPM,
     github: false,
     release: false,

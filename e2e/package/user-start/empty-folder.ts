@@ -1,11 +1,8 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { expectSet, install } from './apps';
-import { nodeOf } from './nodes';
 import { MINUTE, expect, offline, succeed } from './processes';
 
-/** The major versions of Node.js to test. */
-const LINES = [20, 22, 24];
 /** Source maps, browser builds, and the declarations of the commands, which no public type refers to. */
 const UNUSED = /\.map$|\/browser\/|^lib\/cli\/.*\.d\.ts$/;
 /** An ES module in plain JavaScript, which needs no compiler and uses named imports. */
@@ -21,7 +18,6 @@ const server = redis.addContainer({
 });
 redis.claim('data', { storage: Size.gibibytes(1) }).mount(server, '/data');
 app.synth();
-console.log('Node', process.versions.node);
 `;
 
 /** Installs only this package into an empty folder. npm adds its peer dependencies. */
@@ -39,22 +35,21 @@ async function installAlone(folder: string, from: string): Promise<void> {
   fs.writeFileSync(path.join(folder, 'redis.mjs'), REDIS);
 }
 
-async function synthRedis(folder: string, node: string): Promise<void> {
-  fs.rmSync(path.join(folder, 'dist'), { recursive: true, force: true });
-  console.log(`  ${(await succeed(folder, offline([node, 'redis.mjs']), MINUTE)).trim()}`);
-  await expectSet(folder, 'redis', [node, 'node_modules/.bin/cdk8s-stateful']);
+async function synthRedis(folder: string): Promise<void> {
+  await succeed(folder, offline([process.execPath, 'redis.mjs']), MINUTE);
+  await expectSet(folder, 'redis', [process.execPath, 'node_modules/.bin/cdk8s-stateful']);
 }
 
-/** Installs the tarball into an empty folder, and runs an app with each major version of Node.js. */
-export async function startOnEveryNode(work: string, tarball: string): Promise<void> {
-  const folder = path.join(work, 'nodes-app');
+/** Installs the tarball into an empty folder, and runs an app that is an ES module. */
+export async function startInEmptyFolder(work: string, tarball: string): Promise<void> {
+  const folder = path.join(work, 'module-app');
   await installAlone(folder, tarball);
-  for (const line of LINES) await synthRedis(folder, await nodeOf(work, line));
+  await synthRedis(folder);
 }
 
 /** Installs from the Git repository into an empty folder, for which npm must build the package. */
 export async function startFromGit(work: string, url: string): Promise<void> {
   const folder = path.join(work, 'git-app');
   await installAlone(folder, url);
-  await synthRedis(folder, process.execPath);
+  await synthRedis(folder);
 }

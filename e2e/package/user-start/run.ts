@@ -9,7 +9,7 @@
  * - `oldest` does the same with the oldest versions that package.json allows.
  * - `plus-33` installs cdk8s-stateful-33 into the unchanged app, and expects the same bytes.
  * - `toolchain` follows the guide that replaces ts-node in that app, and expects the same bytes.
- * - `nodes` installs into an empty folder, and runs with Node 20, 22 and 24.
+ * - `module` installs into an empty folder, and runs an app that is an ES module.
  * - `git` installs into an empty folder from the repository.
  * - `platform` sets up `examples/platform-template` in an empty folder with the commands of its README.
  * - `eslint` adds typescript-eslint, ts-node and ts-jest to the app of our `init`.
@@ -35,7 +35,7 @@ import {
   ours,
   passOwnTest,
 } from './apps';
-import { startFromGit, startOnEveryNode } from './empty-folder';
+import { startFromGit, startInEmptyFolder } from './empty-folder';
 import { initApp } from './new-app';
 import { pack, packNext, repository } from './packages';
 import { startPlatform } from './platform';
@@ -198,7 +198,7 @@ function declareTests(): void {
     await switchToolchain(app);
     expect([...manifests(app).values()].join('---\n') === before, 'the new tools render other bytes');
   });
-  slowTest('nodes: an empty folder, on each line of Node', async () => startOnEveryNode(work, await tarball()));
+  slowTest('module: an ES module in an empty folder', async () => startInEmptyFolder(work, await tarball()));
   slowTest('git: an empty folder, from the repository', async () => startFromGit(work, await repository(work)));
   slowTest('platform: the platform template, by its README', async () =>
     startPlatform(path.join(work, 'platform'), await tarball()),

@@ -69,7 +69,9 @@ export class Kubectl {
     } catch (error) {
       const { killed, stdout = '', stderr = '', message } = error as ExecFileException;
       const why = killed ? `have not ended after ${seconds} s` : 'failed';
-      throw new CommandFailed(`these commands ${why}:\n${commands}\n${outputOf(stdout, stderr) || message}`);
+      throw new CommandFailed(
+        `these commands ${why}:\n${commands}\n${outputOf(String(stdout), String(stderr)) || message}`,
+      );
     }
   }
 

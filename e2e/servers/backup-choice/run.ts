@@ -40,11 +40,11 @@ function count(what: string): void {
   counts.set(what, (counts.get(what) ?? 0) + 1);
 }
 
-function chosenTests(): Test[] {
+async function chosenTests(): Promise<Test[]> {
   if (options.replay) return [['the given sequence', JSON.parse(options.replay)]];
   const kinds = options.steps.split(',') as Action['kind'][];
   const seed = Number(options.seed);
-  const generated = fc.sample(sequences(kinds), { numRuns: Number(options.count), seed, unbiased: true });
+  const generated = await fc.sample(fc.noBias(sequences(kinds)), { numRuns: Number(options.count), seed });
   const named = generated.map((sequence, index): Test => [`sequence ${index + 1} of the seed ${seed}`, sequence]);
   return [...Object.entries(REGRESSIONS), ...named];
 }
@@ -69,14 +69,14 @@ async function runTest(machine: Machine, sequence: Sequence): Promise<void> {
   }
 }
 
-void describe('a server restores what the model expects', { concurrency: Number(options['at-once']) }, () => {
+void describe('a server restores what the model expects', { concurrency: Number(options['at-once']) }, async () => {
   const idleMachines: Machine[] = [];
   after(() => {
     for (const machine of idleMachines) machine.remove();
     console.log(Array.from(counts, ([what, times]) => `${times} ${what}`).join(', '));
   });
 
-  for (const [name, sequence] of chosenTests()) {
+  for (const [name, sequence] of await chosenTests()) {
     slowTest(name, async () => {
       const machine = idleMachines.pop() ?? new Machine();
       await runTest(machine, sequence).finally(() => idleMachines.push(machine));

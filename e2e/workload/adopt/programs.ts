@@ -24,6 +24,6 @@ export function compilePrograms(): void {
     compilerOptions: { strict: true, noUnusedLocals: true },
   };
   writeFileSync(join(PROGRAMS, 'tsconfig.json'), JSON.stringify(config));
-  execFileSync('npx', ['tsgo', '-p', PROGRAMS], { stdio: 'inherit' });
+  execFileSync('npx', ['tsc', '-p', PROGRAMS], { stdio: 'inherit' });
   console.log(`all programs in ${PROGRAMS} compile under strict`);
 }

@@ -24,7 +24,7 @@ import { Texts } from './input/texts';
 import { isUnrendered } from './input/unrendered-objects';
 import { sharedFindings } from './kustomize/shared-findings';
 import { DEFAULT_SETTINGS, Settings, severityContextOf } from './settings/settings';
-import { uniqueBy, groupBy } from '../../model/values/collections';
+import { uniqueBy } from '../../model/values/collections';
 import { type Json } from '../../model/values/json';
 import type { InputProblem } from '../../model/yaml/input-problem';
 import type { Finding } from '../../rules/finding';
@@ -225,7 +225,7 @@ function inFixedOrder(groups: readonly Group[], { locate }: Settings): readonly 
   if (locate === undefined) return groups;
   return groups.map((group) => {
     if (group.kind !== 'loose' && group.kind !== 'unlisted') return group;
-    const byFile = groupBy(group.objects, ({ source }) => source.file);
+    const byFile = Map.groupBy(group.objects, ({ source }) => source.file);
     const paths = new Map([...byFile.keys()].map((file) => [file, locate(file).absolute]));
     const files = [...byFile.keys()].sort(
       (a, b) => Number(paths.get(a)! > paths.get(b)!) - Number(paths.get(a)! < paths.get(b)!),

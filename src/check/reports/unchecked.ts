@@ -1,5 +1,4 @@
 import { counted, listed } from './report';
-import { groupBy } from '../../model/values/collections';
 import { oneLine } from '../../text/printable';
 import type { Summary } from '../engine/findings/summary';
 import { CHECK_STDIN } from '../engine/input/input-rules';
@@ -47,7 +46,7 @@ export function notBuiltNotes(notBuilt: readonly NotBuilt[], done: 'checked' | '
   // A component that nothing includes is seldom a mistake, so it comes last.
   const sorted = [...notBuilt].sort((a, b) => Number(a.cause === 'component') - Number(b.cause === 'component'));
   const ownFixOf = ({ cause, directory, fix }: NotBuilt): string => (fix === wayOut(cause, directory) ? '' : fix);
-  return [...groupBy(sorted, (each) => each.cause + ownFixOf(each)).values()].map((all) => {
+  return [...Map.groupBy(sorted, (each) => each.cause + ownFixOf(each)).values()].map((all) => {
     const [{ cause }] = all;
     const what =
       all.length === 1
@@ -67,7 +66,7 @@ function directoriesOf(all: readonly NotBuilt[], most?: number): string {
 
 /** The reasons of one cause often differ only in the file that they name. */
 function reasonsOf(cause: Cause, all: readonly NotBuilt[]): string {
-  const byReason = [...groupBy(all, ({ reason }) => reason)];
+  const byReason = [...Map.groupBy(all, ({ reason }) => reason)];
   if (byReason.length === 1) return all[0].reason;
   const shared = SHARED_REASONS[cause];
   if (shared !== undefined) return shared;
@@ -76,7 +75,7 @@ function reasonsOf(cause: Cause, all: readonly NotBuilt[]): string {
 }
 
 function unrenderedFilesNotes({ unrenderedFiles = [] }: Summary): string[] {
-  return [...groupBy(unrenderedFiles, ({ kind }) => kind)].map(([kind, all]) => {
+  return [...Map.groupBy(unrenderedFiles, ({ kind }) => kind)].map(([kind, all]) => {
     const what = counted(all.length, kind === 'chart' ? 'Helm chart' : 'encrypted file');
     const paths = listed(
       all.map(({ path }) => path),
@@ -88,7 +87,7 @@ function unrenderedFilesNotes({ unrenderedFiles = [] }: Summary): string[] {
 }
 
 function unrenderedNotes({ unrendered = [] }: Summary): string[] {
-  return [...groupBy(unrendered, ({ kind }) => kind)].map(([kind, objects]) => {
+  return [...Map.groupBy(unrendered, ({ kind }) => kind)].map(([kind, objects]) => {
     const names = new Set(objects.map(({ namespace, name }) => (namespace ? `${namespace}/${name}` : name)));
     const what = `${counted(objects.length, kind)} ${objects.length === 1 ? 'was' : 'were'} not rendered`;
     const effect = `what ${objects.length === 1 ? 'it deploys' : 'they deploy'} may be wrong without a finding`;

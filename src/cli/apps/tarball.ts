@@ -1,17 +1,7 @@
 import { spawnSync } from 'child_process';
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'fs';
+import { copyFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
-import { dirname, join, resolve } from 'path';
+import { join, resolve } from 'path';
 import { ROOT } from './installed-from';
 import { attempt } from '../process/attempt';
 import type { Library } from '../templates';
@@ -54,21 +44,12 @@ function pack(root: string, folder: string): void {
 function packWithoutScripts(root: string, folder: string): void {
   const copy = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
   try {
-    copyFolder(root, copy);
+    cpSync(root, copy, { recursive: true, dereference: true });
     const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
     writeFileSync(join(copy, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2));
     runNpmPack(copy, folder);
   } finally {
     rmSync(copy, { recursive: true, force: true });
-  }
-}
-
-/** `cpSync()` is still experimental in Node 20. */
-function copyFolder(from: string, to: string): void {
-  for (const name of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
-    if (!statSync(join(from, name)).isFile()) continue;
-    mkdirSync(dirname(join(to, name)), { recursive: true });
-    copyFileSync(join(from, name), join(to, name));
   }
 }
 

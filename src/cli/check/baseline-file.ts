@@ -17,7 +17,6 @@ import { FILE_NAMES } from '../../check/engine/kustomize/kustomization';
 import { buildsOf } from '../../check/engine/kustomize/shared-findings';
 import { findAbove, findConfig } from '../../io/config-file';
 import { writeAll } from '../../io/files';
-import { groupBy } from '../../model/values/collections';
 import type { Finding } from '../../rules/finding';
 import { pathFrom } from '../files/relative-paths';
 import { Attempt, attempt } from '../process/attempt';
@@ -164,7 +163,7 @@ export class BaselineFile {
           finding,
         }));
       });
-    return [...groupBy(entries, ({ key }) => key).values()].map((same) => ({
+    return [...Map.groupBy(entries, ({ key }) => key).values()].map((same) => ({
       ...same[0].entry,
       findings: same.map(({ finding }) => finding),
     }));

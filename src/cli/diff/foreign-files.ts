@@ -5,7 +5,6 @@ import type { Source } from '../../check/engine/input/source';
 import { decryptionOf } from '../../check/engine/input/unrendered-files';
 import { foldersAbove, normal } from '../../check/engine/kustomize/file-tree';
 import { listed } from '../../diff/review/concern';
-import { groupBy } from '../../model/values/collections';
 import type { InputProblem } from '../../model/yaml/input-problem';
 
 /**
@@ -120,7 +119,7 @@ function filesOfBoth(old: readonly Source[], next: readonly Source[]): string[] 
 
 /** A file that was and stays empty is meant to be, as is that of a chart whose only construct renders no object. */
 function emptyOnOneSide(old: readonly Source[], next: readonly Source[]): string[] {
-  const [before, after] = [old, next].map((sources) => groupBy(sources, ({ file }) => nameOfFile(file)));
+  const [before, after] = [old, next].map((sources) => Map.groupBy(sources, ({ file }) => nameOfFile(file)));
   const differs = (name: string): boolean => before.get(name)?.length !== after.get(name)?.length;
   return filesOfBoth(old, next).filter((file) => differs(nameOfFile(file)));
 }

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, realpathSync, statSync } from 'fs';
 import { dirname, join, relative, resolve, sep } from 'path';
 import { type GitEntry, GitRepository } from './git-repository';
 import { isWithin } from '../../io/files';
-import { append, groupBy } from '../../model/values/collections';
+import { append } from '../../model/values/collections';
 import { attempt } from '../process/attempt';
 import { UsageError } from '../process/usage-error';
 
@@ -111,7 +111,7 @@ export class GitRevision {
   read(paths: readonly string[]): Array<Buffer | undefined> {
     const unread = paths.flatMap((path) => (this.contents.has(path) ? [] : (this.entries.get(path) ?? [])));
     const files = unread.filter(({ kind }) => kind === 'file');
-    for (const [repository, own] of groupBy(files, (file) => file.repository)) {
+    for (const [repository, own] of Map.groupBy(files, (file) => file.repository)) {
       this.takeFromDisk(own, repository);
       const others = own.filter(({ path }) => !this.contents.has(path));
       repository.blobs(others.map(({ id }) => id)).forEach((blob, i) => this.contents.set(others[i].path, blob));

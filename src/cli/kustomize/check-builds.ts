@@ -22,7 +22,6 @@ import { mayBeEmpty } from '../../check/engine/kustomize/tools';
 import { NONE_ALLOWED, allowedBy } from '../../check/engine/settings/allow-unbuilt';
 import { isWithin } from '../../io/files';
 import { repositoryOf } from '../../io/project-path';
-import { groupBy } from '../../model/values/collections';
 import { type Json, list, text } from '../../model/values/json';
 import { GitRepository } from '../git/git-repository';
 import { attempt } from '../process/attempt';
@@ -122,7 +121,7 @@ function lacksRealContent(bytes: Buffer | undefined): boolean {
 
 /** Asks each repository about its paths. If Git cannot answer, there is no proof of the contrary. */
 function mayHold(paths: readonly string[], ask: (git: GitRepository, paths: string[]) => boolean | undefined): boolean {
-  return [...groupBy(paths, (path) => repositoryOf(dirname(path)))].some(
+  return [...Map.groupBy(paths, (path) => repositoryOf(dirname(path)))].some(
     ([root, own]) => root !== undefined && attempt(() => ask(GitRepository.at(root), own)).value !== false,
   );
 }

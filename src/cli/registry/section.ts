@@ -5,7 +5,6 @@ import { isKnownImage } from '../../facts/catalogs/image-users';
 import { parseImage } from '../../facts/image';
 import { readImages } from '../../facts/stated/read';
 import { type StatedImages, repositoryKey } from '../../facts/stated/stated-images';
-import { groupBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { json, logged, oneLine } from '../../text/printable';
 
@@ -54,7 +53,7 @@ function aboutDigest({ image }: Answer): string {
 }
 
 function grouped(answers: readonly Answer[], keyOf: (image: string) => string): Map<string, Answer[]> {
-  return groupBy(answers, ({ image }) => keyOf(image));
+  return Map.groupBy(answers, ({ image }) => keyOf(image));
 }
 
 /** The repository with the tag. A name that has only a digest is returned unchanged. */

@@ -1,9 +1,17 @@
 // Finds one file in the tar archive that `crane export` writes. That archive has each path once. It can hold gigabytes,
 // so it is read as a stream.
-import { Parser, type ReadEntry } from 'tar';
+import { type ReadEntry, TarReader } from 'tar';
 
 /** The most bytes of the file that are kept in memory. */
 const LARGEST = 1024 * 1024;
+/** The size of a header, and of the block of zeros that ends an archive. */
+const BLOCK = 512;
+
+/** What the reader adds to its own errors. Those of crane pass through it unchanged. */
+interface TarError extends Error {
+  readonly tarCode?: string;
+  readonly header?: unknown;
+}
 
 /**
  * The text of a file, or the path that a symbolic link leads to; undefined if the archive does not have the file.
@@ -19,27 +27,35 @@ export type Found = { readonly text: string } | { readonly linkedTo: string } | 
  * @param path an absolute path
  */
 export async function findInTar(archive: AsyncIterable<Buffer>, path: string): Promise<Found> {
-  let outcome: Found | Error;
-  let isComplete = false;
-  const settle = (result: Found | Error) => (outcome ??= result);
-  const parser = new Parser({
-    strict: true,
-    filter: (_, entry) => isOnPath(entry as ReadEntry, path),
-    onReadEntry: (entry) => readEntry(entry, path, settle),
-  });
-  parser.on('eof', () => (isComplete = true));
-  parser.on('error', ({ message }: Error) => settle(new Error(`the layers are not a valid tar archive (${message})`)));
-
-  // crane also ends the archive properly when a download fails, and reports the failure only afterwards. Without a
-  // result, its output is therefore read to the end.
-  for await (const chunk of archive) {
-    parser.write(chunk);
-    if (outcome !== undefined) break;
+  const chunks = archive[Symbol.asyncIterator]();
+  // Without the method `return`, the reader cannot close the stream at the end of the archive.
+  const keptOpen = { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) };
+  try {
+    for await (const entry of entriesOf(keptOpen)) {
+      if (isOnPath(entry, path)) return await readEntry(entry, path);
+    }
+    // crane also ends the archive properly when a download fails, and reports the failure only afterwards. Without a
+    // result, its output is therefore read to the end.
+    for await (const _ of keptOpen) continue;
+    return undefined;
+  } catch (error) {
+    const { tarCode, message } = error as TarError;
+    throw tarCode === undefined ? error : new Error(`the layers are not a valid tar archive (${message})`);
+  } finally {
+    await chunks.return?.();
   }
-  // This reports an archive that was cut off. It would also reject that of an image without files.
-  if (outcome === undefined && !isComplete) parser.end();
-  if (outcome instanceof Error) throw outcome;
-  return outcome;
+}
+
+/** The reader rejects an archive that ends at its first block, although an image may have no files. */
+async function* entriesOf(archive: AsyncIterable<Buffer>): AsyncIterable<ReadEntry> {
+  const reader = new TarReader(archive, { strict: true });
+  try {
+    yield* reader;
+  } catch (error) {
+    const { tarCode, header } = error as TarError;
+    const isEmpty = tarCode !== undefined && header === undefined && reader.parser.offset === BLOCK;
+    if (!isEmpty) throw error;
+  }
 }
 
 /** Whether an entry is the file, or a symbolic link that stands for one of its directories. */
@@ -48,13 +64,11 @@ function isOnPath(entry: ReadEntry, path: string): boolean {
   return (entry.type === 'File' || entry.type === 'Link') && absolute(entry.path) === path;
 }
 
-function readEntry(entry: ReadEntry, path: string, settle: (result: Found | Error) => void): void {
-  if (entry.type === 'Link') return settle('hardLink');
-  if (entry.type === 'SymbolicLink') return settle({ linkedTo: destination(entry, path) });
-  if (entry.size > LARGEST) return settle(new Error(`${path} is larger than 1 MiB`));
-  const parts: Buffer[] = [];
-  entry.on('end', () => settle({ text: String(Buffer.concat(parts)) }));
-  entry.on('data', (part) => parts.push(part));
+async function readEntry(entry: ReadEntry, path: string): Promise<Found> {
+  if (entry.type === 'Link') return 'hardLink';
+  if (entry.type === 'SymbolicLink') return { linkedTo: destination(entry, path) };
+  if (entry.size > LARGEST) throw new Error(`${path} is larger than 1 MiB`);
+  return { text: await entry.text() };
 }
 
 /** Where a path leads through a symbolic link that is on it. */

@@ -1,6 +1,5 @@
 import type { RunningKubectl, Kubectl, RunOptions } from './kubectl';
 import { ObjectSet } from '../../model/objects/object-set';
-import { groupBy } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import { LIVE_RESOURCES } from '../../rehearse/checks/live';
 import type { PodChange } from '../../rehearse/checks/order';
@@ -78,7 +77,7 @@ export class Cluster {
    * @param isRecreated whether a controller creates them again, so that a second try could delete their successors
    */
   async delete(objects: readonly ObjectName[], { isRecreated = false } = {}): Promise<void> {
-    for (const [namespace, inNamespace] of groupBy(objects, (object) => object.namespace)) {
+    for (const [namespace, inNamespace] of Map.groupBy(objects, (object) => object.namespace)) {
       const names = inNamespace.map(({ kind, name }) => `${kind}/${name}`);
       const args = ['delete', ...names, `--namespace=${namespace}`, '--ignore-not-found', '--wait=false'];
       await (isRecreated ? this.kubectl.run(args, { signal: this.signal }) : this.run(args));

@@ -157,8 +157,8 @@ jobs:
     steps:
       - uses: actions/checkout@v7.0.1
         with: { fetch-depth: 0 }
-      - uses: actions/setup-node@v7.0.0
-        with: { node-version: 24 }
+      - uses: actions/setup-node@v7.2.0
+        with: { node-version: 26 }
       - run: npm ci
       - run: npm run build
       - run: npx cdk8s-stateful check dist/ --format github --require-build

@@ -15,7 +15,7 @@ imports:
     "inlineSourceMap": true,
     "inlineSources": true,
     "lib": [
-      "es2023"
+      "es2025"
     ],
     "module": "CommonJS",
     "noEmit": true,
@@ -76,9 +76,9 @@ imports:
     "@swc/core": "^1.16.32",
     "@swc/jest": "^0.2.39",
     "@types/jest": "^30.0.0",
-    "@types/node": "^24.19.3",
+    "@types/node": "^26.6.13",
     "@typescript/native": "npm:typescript@^7.1.2",
-    "cdk8s-cli": "^2.207.60",
+    "cdk8s-cli": "^2.207.105",
     "jest": "^30.5.2",
     "tsx": "^4.23.18",
     "typescript": "npm:@typescript/typescript6@^6.0.2"

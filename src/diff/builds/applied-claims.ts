@@ -8,7 +8,7 @@ import { claimName } from '../../model/identity/names';
 import { deletesWithItself } from '../../model/objects/cascading-deletion';
 import { identityOf, namespaceOf } from '../../model/objects/object-set';
 import { isKept } from '../../model/objects/pruning';
-import { append, groupBy } from '../../model/values/collections';
+import { append } from '../../model/values/collections';
 import { type Json, list } from '../../model/values/json';
 import { nameOf } from '../engine/object-names';
 
@@ -36,7 +36,7 @@ export function claimsDeletedWithAppliers(
     }
   }
   const remaining = groups.flatMap(({ objects }) => objects.map(({ object }) => object)).filter(isLeft);
-  const byNamespace = groupBy(remaining, namespaceOf);
+  const byNamespace = Map.groupBy(remaining, namespaceOf);
   const claimsOf = (applier: Json): string[] => {
     // This loop also visits what it adds, such as the Applications of an app of apps.
     const deleted = new Set([applier]);

@@ -8,7 +8,6 @@ import { releaseOf } from '../../facts/upgrades';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { derivedServerIn } from '../../model/objects/servers/derived-server';
 import { type ContainerView, SetView } from '../../model/objects/set-view';
-import { groupBy } from '../../model/values/collections';
 import { type Json, isSame, text, textsIn } from '../../model/values/json';
 import { referencesOf } from '../data/configuration';
 import { isDeploymentWithClaim, mountedClaimsOf } from '../data/deployments';
@@ -45,7 +44,7 @@ export function withBorrowedObjects(pairs: readonly GroupPair[]): GroupPair[] {
       scopes.has(scopeOf(objectOf(loan))),
     );
     // Of several variants of one object, none is known to be the right one, so the first is taken.
-    const byObject = groupBy(borrowed, (loan) => keyOf(objectOf(loan)));
+    const byObject = Map.groupBy(borrowed, (loan) => keyOf(objectOf(loan)));
     const chosen = [...byObject.values()].map(([first]) => first);
     return {
       ...pair,
@@ -98,7 +97,7 @@ function neighbourhoodOf(pairs: readonly GroupPair[]): {
 
 function sourcePairOf(pair: GroupPair): SourcePair {
   const objects = [...pair.next, ...pair.old];
-  const [old, next] = [pair.old, pair.next].map((version) => groupBy(version, ({ object }) => keyOf(object)));
+  const [old, next] = [pair.old, pair.next].map((version) => Map.groupBy(version, ({ object }) => keyOf(object)));
   const borrowable = new Map<string, BorrowedObject>();
   for (const key of [...next.keys(), ...old.keys()]) {
     borrowable.set(key, { sourcePair: pair, old: old.get(key) ?? [], next: next.get(key) ?? [] });

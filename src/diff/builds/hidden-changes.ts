@@ -6,7 +6,6 @@ import type { Group } from '../../check/engine/input/groups';
 import type { LoadedObject } from '../../check/engine/input/load';
 import { foldersAbove } from '../../check/engine/kustomize/file-tree';
 import { titleOf } from '../../check/engine/kustomize/neighbourhood';
-import { groupBy } from '../../model/values/collections';
 import { type NotJudged, needsManualSteps } from '../engine/change';
 import type { ComparedTexts, PlacedChange } from '../engine/compared-texts';
 import { NO_DEPLOYMENTS } from '../engine/deployment-counts';
@@ -42,7 +41,7 @@ export function oldObjectsOf({ old, next, overlays }: IncludedPair, pairs: reado
 
 /** The rejections and hazards of included kustomizations that none of their overlays has. */
 export function hiddenChanges(included: readonly ComparedAlone[], all: readonly ComparedBuild[]): ComparedBuild[] {
-  const byBuild = groupBy(all, ({ build }) => build);
+  const byBuild = Map.groupBy(all, ({ build }) => build);
   return included.map(({ build, compared, overlays, isBase }) => {
     const shown = overlays.flatMap((each) => byBuild.get(each) ?? []).flatMap((each) => each.compared.changes);
     const isShown = (change: PlacedChange): boolean =>

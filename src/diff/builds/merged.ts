@@ -1,5 +1,4 @@
 // Joins the comparisons of several builds into one result. What several of them share appears once, and names them all.
-import { groupBy } from '../../model/values/collections';
 import type { Json } from '../../model/values/json';
 import { isDeploymentWithClaim } from '../data/deployments';
 import type { InBuilds } from '../engine/change';
@@ -48,7 +47,7 @@ export function withMoreWorkloads(compared: ComparedTexts, objects: readonly Jso
 /** The entries of each object. Two builds share them only if all of them and the restarts are the same. */
 function partsOf({ entries, forecasts }: ComparedTexts): Array<{ entries: ReportEntry[]; forecast: unknown }> {
   const byTitle = new Map(forecasts.map((forecast) => [titleWithCopy({ kind: 'StatefulSet', ...forecast }), forecast]));
-  return [...groupBy(entries(), ({ owner }) => titleWithCopy(owner))].map(([title, own]) => ({
+  return [...Map.groupBy(entries(), ({ owner }) => titleWithCopy(owner))].map(([title, own]) => ({
     entries: own,
     forecast: byTitle.get(title),
   }));
@@ -59,7 +58,7 @@ function shared<T>(
   itemsOf: (compared: ComparedTexts) => readonly T[],
 ): Array<[T, InBuilds]> {
   const occurrences = all.flatMap(({ build, compared }) => itemsOf(compared).map((item) => ({ item, build })));
-  return [...groupBy(occurrences, ({ item }) => JSON.stringify(item)).values()].map((same) => {
+  return [...Map.groupBy(occurrences, ({ item }) => JSON.stringify(item)).values()].map((same) => {
     const builds = [...new Set(same.flatMap(({ build }) => build ?? []))];
     return [same[0].item, builds.length > 0 ? { builds } : {}];
   });

@@ -7,7 +7,6 @@ import type { Texts } from '../../check/engine/input/texts';
 import { baseName } from '../../check/engine/kustomize/file-tree';
 import { titleOf } from '../../check/engine/kustomize/neighbourhood';
 import { namespaceOf } from '../../model/objects/object-set';
-import { groupBy } from '../../model/values/collections';
 import { type Json, text } from '../../model/values/json';
 import { COMPARED_GROUPS, groupOf } from '../engine/pairs';
 import { listed } from '../review/concern';
@@ -32,7 +31,7 @@ export function repairedFilesOf(before: ReadSide, after: ReadSide): RepairedFile
   const [oldFiles, newFiles] = [before, after].map(({ texts }) => texts.allSources.map(({ file }) => file));
   const oldKeys = new Set(oldFiles.map(before.keyOf));
   const byKey = new Map(newFiles.map((file) => [after.keyOf(file), file]));
-  const addedByName = groupBy(
+  const addedByName = Map.groupBy(
     newFiles.filter((file) => !oldKeys.has(after.keyOf(file))),
     baseName,
   );
@@ -73,7 +72,7 @@ export function withRepairedObjects(
     const placeOf = (loaded: LoadedObject): string => `${pathOf(loaded)} ${titleOf(loaded.object)}`;
     // An old object that stays in another file is a copy for another cluster, and not an old version.
     const staying = new Set(pair.next.filter(({ source }) => !newFiles.has(source.file)).map(placeOf));
-    const leaving = groupBy(
+    const leaving = Map.groupBy(
       old.filter((loaded) => !staying.has(placeOf(loaded))),
       ({ object }) => titleOf(object),
     );

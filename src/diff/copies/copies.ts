@@ -3,7 +3,6 @@
 import type { LoadedObject } from '../../check/engine/input/load';
 import { folderOf } from '../../check/engine/kustomize/file-tree';
 import { identityOf } from '../../model/objects/object-set';
-import { groupBy } from '../../model/values/collections';
 import { type Json, isSame } from '../../model/values/json';
 
 /** An object as one file declares it. A file that repeats the object still has one copy of it. */
@@ -35,15 +34,15 @@ export interface LoadedSides {
 
 /** Whether any object is in more than one file. */
 export function hasCopies(objects: readonly LoadedObject[]): boolean {
-  const byIdentity = groupBy(objects, identify).values();
+  const byIdentity = Map.groupBy(objects, identify).values();
   return [...byIdentity].some((same) => same.some(({ source }) => source.file !== same[0].source.file));
 }
 
 /** The copies of each object. */
 export function copiesOf({ old, next, pathOf }: LoadedSides): Copy[][] {
-  const [before, after] = [old, next].map((objects) => groupBy(objects, identify));
+  const [before, after] = [old, next].map((objects) => Map.groupBy(objects, identify));
   const versionsOf = (objects: readonly LoadedObject[] = []): Version[] =>
-    [...groupBy(objects, pathOf)].map(([path, inFile]) => ({ path, objects: inFile }));
+    [...Map.groupBy(objects, pathOf)].map(([path, inFile]) => ({ path, objects: inFile }));
   return [...new Set([...after.keys(), ...before.keys()])].map((identity) =>
     pairVersions(identity, versionsOf(before.get(identity)), versionsOf(after.get(identity))),
   );
@@ -108,7 +107,7 @@ function predecessorsOf(old: readonly Version[], next: readonly Version[]): Map<
     ({ objects }) => JSON.stringify(objects.at(-1)!.object),
   ];
   for (const likeness of likenesses) {
-    const [gone, added] = unpaired().map((versions) => groupBy(versions, likeness));
+    const [gone, added] = unpaired().map((versions) => Map.groupBy(versions, likeness));
     for (const [key, [to, ...others]] of added) {
       if (others.length === 0 && gone.get(key)?.length === 1) predecessors.set(to, gone.get(key)![0]);
     }
@@ -128,7 +127,7 @@ function predecessorsOf(old: readonly Version[], next: readonly Version[]): Map<
 /** The words that tell each path from the others. They stay the same if all copies move together. */
 function ownWordsOf(versions: readonly Version[]): Array<[Version, string]> {
   const words = versions.map(({ path }) => [...new Set(wordsOf(path))].sort());
-  const uses = groupBy(words.flat(), (word) => word);
+  const uses = Map.groupBy(words.flat(), (word) => word);
   return versions.map((version, i) => [
     version,
     words[i].filter((word) => uses.get(word)!.length < words.length).join(),

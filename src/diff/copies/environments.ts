@@ -1,7 +1,7 @@
 // Divides the copies of objects into environments, so that the copy in prod/ is judged with the other objects in prod/.
 import { type Copy, isChanged, objectOf } from './copies';
 import { folderOf } from '../../check/engine/kustomize/file-tree';
-import { append, groupBy } from '../../model/values/collections';
+import { append } from '../../model/values/collections';
 import { isSame } from '../../model/values/json';
 
 /** The key of the environment that has all objects outside the others. */
@@ -52,7 +52,7 @@ export function environmentsOf(objects: ReadonlyArray<readonly Copy[]>): Environ
   const members = new Map<string, Copy[]>([[MAIN, []]]);
   const variants = new Map<string, Copy[]>();
   for (const copies of objects) {
-    for (const [key, rivals] of groupBy(withoutRedundant(copies, keyOf), keyOf)) {
+    for (const [key, rivals] of Map.groupBy(withoutRedundant(copies, keyOf), keyOf)) {
       append(members, key, rivals.at(-1)!);
       for (const copy of rivals.slice(0, -1).filter(isChanged)) append(variants, places.get(copy)!.path, copy);
     }
@@ -64,7 +64,9 @@ export function environmentsOf(objects: ReadonlyArray<readonly Copy[]>): Environ
 function withoutRedundant(copies: readonly Copy[], keyOf: (copy: Copy) => string): readonly Copy[] {
   if (copies.length === 1) return copies;
   const remaining = copies.filter(({ next }) => next.length > 0);
-  const [inEnvironment, inFolder] = [keyOf, ({ path }: Copy) => folderOf(path)].map((key) => groupBy(remaining, key));
+  const [inEnvironment, inFolder] = [keyOf, ({ path }: Copy) => folderOf(path)].map((key) =>
+    Map.groupBy(remaining, key),
+  );
   return copies.filter((copy) => {
     if (copy.next.length > 0) return true;
     const object = objectOf(copy);
@@ -83,7 +85,7 @@ interface Place {
 
 function placesOf(copies: readonly Copy[]): Array<[Copy, Place]> {
   const prefixes = copies.map(({ path }) => prefixesOf(path));
-  const uses = groupBy(prefixes.flat(), (prefix) => prefix);
+  const uses = Map.groupBy(prefixes.flat(), (prefix) => prefix);
   const depth = prefixes[0].filter((prefix) => uses.get(prefix)!.length === copies.length).length;
   return copies.map((copy, i) => {
     const path = prefixes[i].find((prefix) => uses.get(prefix)!.length === 1) ?? copy.path;

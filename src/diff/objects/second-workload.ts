@@ -4,7 +4,6 @@ import { runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import { otherPodTemplates } from '../../model/objects/workloads';
 import { type ClaimedData, isForOnePod } from '../../model/paths/claimed-data';
-import { groupBy } from '../../model/values/collections';
 import { type Json, list, shown } from '../../model/values/json';
 import { outcomeOfOverlap } from '../../rules/storage/deployment-pods-overlap';
 import { claimedDataOfServers, describeSharing, judgeOverlap } from '../data/shared-claim';
@@ -31,8 +30,8 @@ interface ServerOnClaim extends ClaimUser {
 /** Reports each workload that begins to run a server on a directory in which another workload runs one. */
 export function reportSecondWorkloads(renderings: Renderings, results: Results): void {
   const users = [renderings.before, renderings.after].map(claimUsersIn);
-  const [before, after] = users.map((all) => groupBy(all, ({ view, claim }) => `${view.namespace}/${claim}`));
-  const oldUsersOf = groupBy(users[0], ({ object }) => object);
+  const [before, after] = users.map((all) => Map.groupBy(all, ({ view, claim }) => `${view.namespace}/${claim}`));
+  const oldUsersOf = Map.groupBy(users[0], ({ object }) => object);
   // The same workload may be found under another namespace, if only one version states it.
   const ranBefore = ({ object, title, claim, data }: ServerOnClaim): boolean =>
     (oldUsersOf.get(renderings.predecessorOf(object)) ?? [])
@@ -44,7 +43,7 @@ export function reportSecondWorkloads(renderings: Renderings, results: Results):
     const oldUsers = before.get(key) ?? [];
     if (new Set([...oldUsers, ...newUsers].map(({ title }) => title)).size < 2) continue;
     const [oldServers, newServers] = [oldUsers, newUsers].map((all) =>
-      groupBy(all.flatMap(serversOf), ({ data }) => data.folder),
+      Map.groupBy(all.flatMap(serversOf), ({ data }) => data.folder),
     );
     for (const [folder, servers] of newServers) {
       const added = new Set(servers.filter((each) => !ranBefore(each) && !renderings.isUnfetched(each.object.kind)));

@@ -1,6 +1,5 @@
 import type { ChangesReport } from './report';
 import { subject } from '../../check/reports/report';
-import { groupBy } from '../../model/values/collections';
 import { needsManualSteps } from '../engine/change';
 import { listed } from '../review/concern';
 
@@ -12,7 +11,7 @@ export function whyNoSteps({ changes, procedures, showsSteps }: ChangesReport): 
   if (!showsSteps) return [];
   const stopping = changes.filter(needsManualSteps);
   if (stopping.length + procedures.length === 0) return ['No change needs manual steps.'];
-  const byReason = groupBy(
+  const byReason = Map.groupBy(
     stopping.filter(({ noProcedure }) => noProcedure !== undefined),
     ({ noProcedure }) => noProcedure!,
   );

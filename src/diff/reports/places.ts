@@ -1,6 +1,6 @@
 import { type EntryOwner, fromBuilds } from './entry';
 import type { ReportRow } from './rows';
-import { append, groupBy } from '../../model/values/collections';
+import { append } from '../../model/values/collections';
 import { type Field, formatField, isInContainer, isWholeObject } from '../engine/field';
 
 /** Where a change is made. */
@@ -55,7 +55,7 @@ export function namesOfPlaces(places: readonly Place[], withNamespaces: boolean)
   const byKind = new Map<string, Place[]>([['StatefulSet', []]]);
   for (const place of places) append(byKind, place.object.kind, place);
   return [...byKind].flatMap(([kind, ofKind]) => {
-    const byName = groupBy(ofKind, ({ object }) => shortNameOf(object, withNamespaces));
+    const byName = Map.groupBy(ofKind, ({ object }) => shortNameOf(object, withNamespaces));
     const names = [...byName].map(([name, inObject]) => name + itemsOf(inObject));
     if (kind === 'StatefulSet') return names;
     const [first, ...others] = names;

@@ -4,7 +4,6 @@ import { type ReportPart, arranged, joined, worstFirst } from './parts';
 import { type PlacedRow, hasSeveralNamespaces, namesOfPlaces, placed } from './places';
 import type { ChangesReport } from './report';
 import type { ReportRow } from './rows';
-import { groupBy } from '../../model/values/collections';
 import { describedField, formatField } from '../engine/field';
 
 /** A change that is made in fewer places is easier to read if it is written out for each. */
@@ -111,7 +110,7 @@ function rowWithPlaces(occurrences: readonly Occurrence[], withNamespaces: boole
 
 /** Puts the rows that have the same list of several places together, and keeps that list only in the first. */
 function withoutRepeatedPlaces(rows: readonly ReportRow[]): ReportRow[] {
-  const byPlaces = groupBy(rows, (row) => {
+  const byPlaces = Map.groupBy(rows, (row) => {
     const places = row.repeats?.length === 1 ? row.repeats[0].places : [];
     return JSON.stringify(places.length > 1 ? places : formatField(row.field));
   });
@@ -120,5 +119,5 @@ function withoutRepeatedPlaces(rows: readonly ReportRow[]): ReportRow[] {
 }
 
 function groupsOf(occurrences: readonly Occurrence[], keyOf: (each: Occurrence) => string[]): Occurrence[][] {
-  return [...groupBy(occurrences, (each) => JSON.stringify(keyOf(each))).values()];
+  return [...Map.groupBy(occurrences, (each) => JSON.stringify(keyOf(each))).values()];
 }

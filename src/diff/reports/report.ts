@@ -3,7 +3,7 @@ import type { ReportPart } from './parts';
 import { hasSeveralNamespaces, shortNameOf } from './places';
 import type { ReportRow } from './rows';
 import { counted } from '../../check/reports/report';
-import { append, groupBy } from '../../model/values/collections';
+import { append } from '../../model/values/collections';
 import { DUPLICATE } from '../engine/change';
 import type { ComparedTexts } from '../engine/compared-texts';
 import { byPodName } from '../engine/restarts';
@@ -122,7 +122,7 @@ export function restartsOf({ owner: { name }, forecast }: ReportPart): string {
 export function harmlessLines({ sharedBy }: ReportPart, entries: readonly ReportEntry[], room: number): string[] {
   if (sharedBy === undefined) return entries.length === 0 ? [] : [harmlessLine(entries, room)];
   const withNamespaces = hasSeveralNamespaces(sharedBy);
-  const bySet = groupBy(entries, ({ owner }) => shortNameOf(owner, withNamespaces));
+  const bySet = Map.groupBy(entries, ({ owner }) => shortNameOf(owner, withNamespaces));
   const byFields = new Map<string, string[]>();
   for (const [name, own] of bySet) {
     append(byFields, [...new Set(own.map(({ shortForm }) => shortForm?.text))].sort().join(), name);

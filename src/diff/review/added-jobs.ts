@@ -1,6 +1,5 @@
 import { listed } from './concern';
 import { APP_NAME, CONFIG_HASH_ANNOTATION, JOB_OF_LABEL } from '../../model/identity/labels';
-import { groupBy } from '../../model/values/collections';
 import { type Json, map } from '../../model/values/json';
 import { describedField, formatField } from '../engine/field';
 import { nameOf } from '../engine/object-names';
@@ -17,7 +16,7 @@ const RISK = 'check that it is safe to run on the data that the server has now';
 /** Lists the Jobs of `addJob()` that run again. Such a Job gets another name whenever its pod template changes. */
 export function reviewAddedJobs(renderings: Renderings, results: Results): void {
   const { paired, before, after, minor } = renderings;
-  const oldJobs = groupBy(
+  const oldJobs = Map.groupBy(
     paired.others.flatMap(({ old }) => (isAddedJob(old) ? old : [])),
     (job) => keyOf(job, before),
   );

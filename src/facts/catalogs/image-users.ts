@@ -1,10 +1,10 @@
 // The users that images start as, from all tables.
 import { BITNAMI_NAME, BITNAMI_USER, type Recognised, factFor, serverOf, softwareOf } from '..';
 import { dataOfChart } from './charts';
+import { vendorImageOf } from './vendors';
 import { memoized } from '../../text/memoized';
 import { parseImage } from '../image';
 import { applicationOf, isPublishedName, usualNameOf } from '../recognition';
-import { vendorImageOf } from './vendors';
 import { type StatedImages, repositoryKey } from '../stated/stated-images';
 
 /**

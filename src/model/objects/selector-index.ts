@@ -1,6 +1,6 @@
 import { GENERATED } from './added-labels';
 import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../identity/labels';
-import { append, groupBy } from '../values/collections';
+import { append } from '../values/collections';
 import { type Json, list, map } from '../values/json';
 import { type Labels, selects, type Selector } from '../values/selector';
 
@@ -110,7 +110,7 @@ export class SharedSelectors {
     private readonly selectorOf: (object: Json) => Json,
     scopeOf: (object: Json) => string,
   ) {
-    const groups = groupBy(objects, (object) => `${scopeOf(object)}/${JSON.stringify(selectorOf(object))}`);
+    const groups = Map.groupBy(objects, (object) => `${scopeOf(object)}/${JSON.stringify(selectorOf(object))}`);
     this.groups = new SelectorIndex<readonly Json[]>(
       [...groups.values()],
       ([first]) => selectorOf(first),

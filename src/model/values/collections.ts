@@ -5,13 +5,6 @@ export function append<K, T>(lists: Map<K, T[]>, key: K, item: T): void {
   else lists.set(key, [item]);
 }
 
-/** `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<K, T>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) append(groups, keyOf(item), item);
-  return groups;
-}
-
 /** Adds an item to those that were seen, and returns whether it is new. */
 export function addNew<T>(seen: Set<T>, item: T): boolean {
   if (seen.has(item)) return false;

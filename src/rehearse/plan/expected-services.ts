@@ -3,7 +3,6 @@ import type { ExpectedSet } from './expected-set';
 import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../../model/identity/labels';
 import type { ObjectSet } from '../../model/objects/object-set';
 import { type Workload, podTemplateOf, workloadsOf } from '../../model/objects/workloads';
-import { groupBy } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { type Labels, mapSelects } from '../../model/values/selector';
 import { type ObjectName, nameOf, titleOf, titleOfObject } from '../names';
@@ -22,7 +21,7 @@ export interface ExpectedService extends ObjectName {
 /** @param input all objects of the manifests, including those that a rehearsal leaves out */
 export function expectedServices(sets: readonly ExpectedSet[], input: ObjectSet): ExpectedService[] {
   const links = sets.flatMap((set) => set.services.map((service) => ({ service, set })));
-  return [...groupBy(links, ({ service }) => service)].flatMap(([service, ofService]) => {
+  return [...Map.groupBy(links, ({ service }) => service)].flatMap(([service, ofService]) => {
     const selector = map(service.spec?.selector);
     if (Object.keys(selector).length === 0) return [];
     const owners = ofService.map(({ set }) => set).filter(({ pods }) => pods.length > 0);

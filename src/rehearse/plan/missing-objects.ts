@@ -6,7 +6,6 @@ import { entriesOf } from '../../model/objects/containers/config-sources';
 import { CLUSTER_SCOPED, type ObjectSet } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
-import { groupBy } from '../../model/values/collections';
 import { type ObjectName, enumerated, titleOf, titleOfObject } from '../names';
 
 interface Need extends ObjectName {
@@ -63,7 +62,7 @@ function needsOf(workloads: readonly SetView[], applied: ObjectSet): Need[] {
         users: [titleOfObject(pods.object)],
       })),
   );
-  return [...groupBy(needs, titleOf).values()].map((ofOneObject) => ({
+  return [...Map.groupBy(needs, titleOf).values()].map((ofOneObject) => ({
     ...ofOneObject[0],
     keys: [...new Set(ofOneObject.flatMap(({ keys }) => keys))],
     users: ofOneObject.flatMap(({ users }) => users),

@@ -6,7 +6,6 @@ import { type Version, workloadsIn } from './version';
 import { DEFAULT_NAMESPACE } from '../../model/identity/names';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { referencesOf } from '../../model/objects/references';
-import { groupBy } from '../../model/values/collections';
 import { type Json, list, text } from '../../model/values/json';
 import { enumerated } from '../names';
 
@@ -45,7 +44,7 @@ export function misplacedServices(input: readonly Json[], { applied }: Version, 
   const addresses = addressesIn(applied.objects, serviceNamesIn(input.filter(lacksNamespace))).filter(
     ({ isCertain }) => isCertain,
   );
-  return [...groupBy(addresses, ({ service }) => service)].flatMap(([service, ofService]) => {
+  return [...Map.groupBy(addresses, ({ service }) => service)].flatMap(([service, ofService]) => {
     if (ofService.some(({ namespace }) => applied.find('Service', namespace, service))) return [];
     const [{ name, namespace }] = ofService;
     const message = `it has no namespace and would get ${chosen}, but the pods would connect to ${name}`;

@@ -4,7 +4,7 @@ import { chooseNamespace, misplacedServices } from './namespace-choice';
 import { realDataRefusals } from './real-data';
 import type { Refusal } from './refusal';
 import { type Version, type VersionOptions, versionOf } from './version';
-import { groupBy, uniqueBy } from '../../model/values/collections';
+import { uniqueBy } from '../../model/values/collections';
 import { type Json, isSame } from '../../model/values/json';
 import { enumerated, titleOfObject } from '../names';
 import { SKIPPABLE_STEPS, type StepId, skippableStep } from '../step-ids';
@@ -82,7 +82,7 @@ function withoutPods({ sets }: Version, where: string): Refusal[] {
 }
 
 function duplicates({ applied }: Version): Refusal[] {
-  return [...groupBy(applied.objects, titleOfObject)]
+  return [...Map.groupBy(applied.objects, titleOfObject)]
     .filter(([, objects]) => objects.length > 1 && objects.some((each) => !isSame(each, objects[0])))
     .map(([where]) => ({
       where,

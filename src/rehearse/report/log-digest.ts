@@ -1,5 +1,4 @@
 // Shortens a log to the lines that most likely explain a failure.
-import { groupBy } from '../../model/values/collections';
 
 /** A longer line takes several rows of a screen. */
 const COLUMNS = 160;
@@ -56,7 +55,7 @@ function folded(lines: readonly string[], words: ReadonlySet<string>): FoldedLin
   const entries = lines
     .filter((text) => text.trim() !== '')
     .map((text) => ({ text, pattern: withoutWords(text).replace(NUMBERS, '0') }));
-  const byPattern = groupBy(entries, ({ pattern }) => pattern);
+  const byPattern = Map.groupBy(entries, ({ pattern }) => pattern);
   return entries.flatMap((entry) => {
     const similar = byPattern.get(entry.pattern)!;
     const [isFirst, isLast] = [entry === similar[0], entry === similar.at(-1)];

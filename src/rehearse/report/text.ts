@@ -1,6 +1,5 @@
 import { type Failure, type Report, type StepReport, type Writes } from './report';
 import { counted, listed } from '../../check/reports/report';
-import { groupBy } from '../../model/values/collections';
 import { logged, oneLine, printable } from '../../text/printable';
 import { aligned } from '../../workload/snapshots/blocks/identity-table';
 import { WORD_EXPLANATION } from '../checks/words';
@@ -44,7 +43,7 @@ export function duration(seconds: number): string {
 
 function leftOutLines({ leftOut }: Report): string[] {
   if (leftOut.length === 0) return [];
-  const groups = [...groupBy(leftOut, ({ reason }) => reason)];
+  const groups = [...Map.groupBy(leftOut, ({ reason }) => reason)];
   return ['Left out:', ...groups.map(([reason, objects]) => `  ${LEFT_OUT[reason]}: ${listed(objects.map(titleOf))}`)];
 }
 

@@ -2,7 +2,7 @@ import { type BudgetView, budgetViews } from '../../model/objects/disruption/bud
 import { runsPods } from '../../model/objects/purpose/purpose';
 import { distinctOrdinals, labelsOfPod, namesPods } from '../../model/objects/selected-pods';
 import type { SetView } from '../../model/objects/set-view';
-import { append, groupBy, uniqueBy } from '../../model/values/collections';
+import { append, uniqueBy } from '../../model/values/collections';
 import { shown } from '../../model/values/json';
 import { selects } from '../../model/values/selector';
 import { causing } from '../../text/message';
@@ -17,7 +17,7 @@ export const pdbOverlap: Rule = {
     'kubernetes v1.28.15 pkg/registry/core/pod/storage/eviction.go L218, pkg/controller/disruption/disruption.go L587; kubernetes#75957',
   all: (all, report) => {
     const bySet = new Map<SetView, BudgetView[][]>();
-    for (const [sets, budgets] of groupBy(budgetViews(all), (budget) => budget.sets)) {
+    for (const [sets, budgets] of Map.groupBy(budgetViews(all), (budget) => budget.sets)) {
       // Two copies of one PodDisruptionBudget become a single object in the cluster.
       const alike = uniqueBy(budgets, ({ name }) => name);
       for (const set of sets) append(bySet, set, alike);

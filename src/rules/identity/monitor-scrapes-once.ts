@@ -2,7 +2,7 @@ import { POD_NAME_LABEL } from '../../model/identity/labels';
 import { type ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { LabelIndex } from '../../model/objects/selector-index';
 import type { SetView } from '../../model/objects/set-view';
-import { append, groupBy } from '../../model/values/collections';
+import { append } from '../../model/values/collections';
 import { type Json, integer, isMap, list, map, shown } from '../../model/values/json';
 import type { Labels } from '../../model/values/selector';
 import { abridged } from '../../model/values/up-to-three';
@@ -118,7 +118,7 @@ function setsBehind(service: Json, all: ObjectSet): readonly SetView[] {
 
 /** The names of Services through which an endpoint reaches the same port of the same pod. */
 function overlapping(services: readonly Json[], endpoint: Json, set: SetView): string | undefined {
-  for (const [port, alike] of groupBy(services, (service) => portThrough(service, endpoint, set))) {
+  for (const [port, alike] of Map.groupBy(services, (service) => portThrough(service, endpoint, set))) {
     const pods = new Set(alike.map(({ spec }) => spec.selector[POD_NAME_LABEL]));
     const shareAPod = alike.length > 1 && (pods.has(undefined) || pods.size < alike.length);
     if (port !== undefined && shareAPod) return abridged(alike.map(({ metadata }) => shown(metadata?.name)));

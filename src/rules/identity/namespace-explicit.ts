@@ -4,7 +4,6 @@ import { withoutUnusedHosts } from '../../model/objects/hosts/moved-servers';
 import { servicesNamedInDefault } from '../../model/objects/hosts/service-hosts';
 import { serviceViews } from '../../model/objects/network/services';
 import type { SetView } from '../../model/objects/set-view';
-import { groupBy } from '../../model/values/collections';
 import { type Json, shown } from '../../model/values/json';
 import { type Explanation, explained } from '../../text/message';
 import type { Rule } from '../rule';
@@ -23,7 +22,7 @@ export const namespaceExplicit: Rule = {
     const unplaced = serviceViews(all).filter(
       ({ name, set }) => isUnplaced(set) && !all.find('Service', DEFAULT_NAMESPACE, name),
     );
-    for (const [set, services] of groupBy(unplaced, (service) => service.set)) {
+    for (const [set, services] of Map.groupBy(unplaced, (service) => service.set)) {
       const problem = named.problemOf(services.map(({ name }) => name));
       if (problem) report({ object: set.object, set, path: ['metadata', 'namespace'], ...problem });
     }

@@ -5,7 +5,6 @@ import { oncePerInput } from '../../model/objects/per-container';
 import { isOwnLabel, selectsSomePod } from '../../model/objects/selected-pods';
 import type { SetView } from '../../model/objects/set-view';
 import { cleaned } from '../../model/objects/workloads';
-import { groupBy } from '../../model/values/collections';
 import { type Json, map, shown } from '../../model/values/json';
 
 /** The maximum number of StatefulSets to search for the closest match to a selector. */
@@ -53,7 +52,7 @@ const straysBySet = oncePerInput((all): ReadonlyMap<SetView, readonly BudgetView
     ({ sets, others, isOfOperator, meant, namespace }) =>
       sets.length + others.length === 0 && !isOfOperator && (meant !== undefined || inNamespace.has(namespace)),
   );
-  const bySet = groupBy(strays, (budget) => closestSet(budget, inNamespace.get(budget.namespace) ?? []));
+  const bySet = Map.groupBy(strays, (budget) => closestSet(budget, inNamespace.get(budget.namespace) ?? []));
   for (const [set, budgets] of bySet) {
     budgets.sort((a, b) => likeness(b, set) - likeness(a, set) || a.name.localeCompare(b.name, 'en'));
   }

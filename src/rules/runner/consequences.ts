@@ -1,5 +1,5 @@
 import { lacksOnlyProof } from './severity';
-import { groupBy, uniqueBy } from '../../model/values/collections';
+import { uniqueBy } from '../../model/values/collections';
 import { shown, text } from '../../model/values/json';
 import { distance } from '../../text/distance';
 import type { DetailedFinding as Finding } from '../details';
@@ -206,7 +206,7 @@ export function declaringWorkloads({ subjects }: Finding): string[] | undefined 
   return [one, other].map((ids) => ids.slice(0, -1).join('/'));
 }
 
-const CHAINS_BY_EFFECT = groupBy(
+const CHAINS_BY_EFFECT = Map.groupBy(
   CHAINS.flatMap((chain) => chain.effects.map((effect) => ({ ...chain, effect }))),
   ({ effect }) => effect,
 );
@@ -218,12 +218,12 @@ const CHAINS_BY_EFFECT = groupBy(
  */
 export function withoutConsequences(findings: readonly Finding[], { unprovenFails = false } = {}): Finding[] {
   // Identical findings, as from many copies of one object, count as a single cause.
-  const byPlace = groupBy(findings, ({ ruleId, kind, name, path }) => [ruleId, kind, name, path].join('\n'));
+  const byPlace = Map.groupBy(findings, ({ ruleId, kind, name, path }) => [ruleId, kind, name, path].join('\n'));
   // A message is read only where it tells two findings apart, because in a synth that starts the search for secrets.
   const distinct = [...byPlace.values()].flatMap((all) =>
     all.length === 1 ? all : uniqueBy(all, ({ message }) => message),
   );
-  const byRule = groupBy(distinct, ({ ruleId }) => ruleId);
+  const byRule = Map.groupBy(distinct, ({ ruleId }) => ruleId);
   // A proven error must not disappear behind a cause that lacks proof, because the run would then pass.
   const mayHide = (cause: Finding, effect: Finding) =>
     unprovenFails || effect.severity !== 'error' || !lacksOnlyProof(cause);

@@ -1,13 +1,12 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { groupBy } from '../../model/values/collections';
 import { type Json } from '../../model/values/json';
 import type { CheckedConstruct } from '../stages/checked-construct';
+import { settings } from '../stages/cluster-settings';
 import { currentManifest, isListKind, objectsIn } from '../stages/current-manifest';
 import { isDnsPatch } from '../stages/dns-patch';
 import { DESCRIBED_KINDS, RELATED_KINDS, completeBlocks, dnsPatchBlock } from './blocks/complete-snapshot';
 import type { SnapshotBlock } from './blocks/snapshot-block';
-import { settings } from '../stages/cluster-settings';
 
 /** A manifest, and the object that renders it or the list that it is in. */
 type ManifestOrigin = readonly [manifest: Json, origin: ApiObject];
@@ -23,7 +22,7 @@ export function blocksBelow(scope: IConstruct): SnapshotBlock[] {
   );
   // Lists count only in a chart that has a StatefulSet in one, so that the stored snapshots of other charts stay valid.
   const counts = ([, { kind, chart }]: ManifestOrigin): boolean => !isListKind(kind) || chartsWithListedSets.has(chart);
-  const blocks = [...groupBy(inScope.filter(counts), ([, { chart }]) => chart)].flatMap(([chart, described]) => {
+  const blocks = [...Map.groupBy(inScope.filter(counts), ([, { chart }]) => chart)].flatMap(([chart, described]) => {
     const origins = new Map([...described, ...relatedIn(chart).filter(counts)]);
     return completeBlocks([...origins.keys()], (manifest) => clusterDomainOf(origins.get(manifest)!));
   });

@@ -1,11 +1,11 @@
 import { Chart } from 'cdk8s';
-import { acknowledged } from '../../rules/engine';
 import { Finding } from '../../rules/finding';
 import { ClusterContext } from '../cluster-context';
 import type { CheckedConstruct } from './checked-construct';
 import { isBelow } from './in-tree';
 import type { RenderedApp } from './rendered-app';
 import type { Json } from '../../model/values/json';
+import { acknowledged } from '../../rules/engine';
 
 interface RenderedSet {
   readonly construct: CheckedConstruct;

@@ -6,7 +6,7 @@ import { ObjectSet } from '../../model/objects/object-set';
 import { allReferencesOf } from '../../model/objects/references';
 import { SelectorIndex } from '../../model/objects/selector-index';
 import { SetView } from '../../model/objects/set-view';
-import { append, groupBy } from '../../model/values/collections';
+import { append } from '../../model/values/collections';
 import { type Json, list, map, text } from '../../model/values/json';
 import { type Labels, type Selector, selects } from '../../model/values/selector';
 import { ClusterContext } from '../cluster-context';
@@ -110,7 +110,7 @@ export class AppView {
 
   private named(kind: string, name: string): readonly Rendered[] {
     const ofCore = (): Rendered[] => this.rendered.inAllCharts(kind).filter(({ json }) => json.apiVersion === 'v1');
-    return this.cached(kind, () => groupBy(ofCore(), ({ json }) => json.metadata?.name)).get(name) ?? [];
+    return this.cached(kind, () => Map.groupBy(ofCore(), ({ json }) => json.metadata?.name)).get(name) ?? [];
   }
 
   private cached<T>(key: unknown, compute: () => T): T {
@@ -168,5 +168,5 @@ function podsByService({ rendered }: AppView): Map<Json, Json[]> {
 
 function volumesByClaim({ rendered }: AppView): Map<string, Json[]> {
   const specs = rendered.inAllCharts('PersistentVolume').map(({ json }) => map(json.spec));
-  return groupBy(specs, ({ claimRef }) => claimRef?.name ?? '');
+  return Map.groupBy(specs, ({ claimRef }) => claimRef?.name ?? '');
 }

@@ -1,6 +1,5 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { groupBy } from '../../model/values/collections';
 
 /** Finds the objects of an app by the names that they were declared with, for steps that come before the rendering. */
 export class DeclaredObjects {
@@ -10,7 +9,7 @@ export class DeclaredObjects {
 
   /** The objects of the core API with this kind and name, in all charts and namespaces. */
   public named(kind: string, name: string): readonly ApiObject[] {
-    this.byName ??= groupBy(
+    this.byName ??= Map.groupBy(
       apiObjectsBelow(this.root).filter(({ apiVersion }) => apiVersion === 'v1'),
       (object) => `${object.kind}/${object.name}`,
     );

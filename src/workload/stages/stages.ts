@@ -4,7 +4,6 @@ import type { CheckedConstruct } from './checked-construct';
 import { DeclaredObjects } from './declared-objects';
 import { judgeApp } from './judge';
 import { RenderedApp } from './rendered-app';
-import { groupBy } from '../../model/values/collections';
 import type { Finding } from '../../rules/finding';
 
 /** The manifests of an app, and what the rules have found in them. */
@@ -23,7 +22,7 @@ export function verdictOn(root: IConstruct, constructs: readonly CheckedConstruc
   for (const { _internals } of constructs) _internals.declaration.complete(declared);
 
   // 2. Render every object of the charts that have one of our constructs.
-  const charts = groupBy(constructs, (construct) => Chart.of(construct));
+  const charts = Map.groupBy(constructs, (construct) => Chart.of(construct));
   const rendered = render(root, charts);
 
   // 3. Judge. The checks of the declarations and the rules all read these manifests.

@@ -1,11 +1,11 @@
 import type { IConstruct } from 'constructs';
+import type { Declaration } from './declaration';
 import type { DeclarationProblem } from './problem';
 import { readImages } from '../../facts/stated/read';
 import { StatedImages } from '../../facts/stated/stated-images';
+import { IMAGES_ANNOTATION } from '../../model/identity/labels';
 import { formatPath } from '../../model/values/json';
 import { ClusterContext } from '../cluster-context';
-import type { Declaration } from './declaration';
-import { IMAGES_ANNOTATION } from '../../model/identity/labels';
 
 /** The facts that the context states for the constructs of one chart, and the mistakes in them. */
 export function statedImagesOf(constructs: readonly IConstruct[]): {

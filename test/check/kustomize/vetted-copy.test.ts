@@ -111,9 +111,9 @@ test.each<[string, Files]>([
   expect(reasonNotToBuild(topOf(files), false)?.cause).toBe(cause);
 });
 
-test('another YAML parser reads the same value from the JSON that we write', () => {
+test('another YAML parser reads the same value from the JSON that we write', async () => {
   const letter = fc.constantFrom(...'a"\\\n\r\t\0#:- <\u007f\u0085\u00a0\u2028\ufeff\uffff😀');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit: letter })), (value) => {
       expect(jsonForYaml(value)).toMatch(/^[ -~\u00a0😀]*\n$/u);
       expect(parseAllDocuments(jsonForYaml(value), { version: '1.1' }).map((each) => each.toJS())).toEqual([value]);
@@ -217,7 +217,7 @@ describe('however its YAML is spelled', () => {
     });
   }
 
-  test('the copy never names an address or a path outside itself, even if the build would be refused anyway', () => {
+  test('the copy never names an address or a path outside itself, even if the build would be refused anyway', async () => {
     const host = `127.0.0.1:${(listener.address() as AddressInfo).port}`;
     const targets = [
       ...[`http://${host}/a`, `HTTP://${host}/a`, `git::http://${host}/a/b`, `ssh://git@${host}/a/b`],
@@ -225,7 +225,7 @@ describe('however its YAML is spelled', () => {
       ...['note.yaml', '../shared/note.yaml', '../base'],
     ];
     const causes = new Set<string | undefined>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...targets).chain(filesFor), (files) => {
         const top = topOf(files);
         const cause = reasonNotToBuild(top, false)?.cause;

@@ -115,9 +115,9 @@ test('the order of the files, the working directory and the spelling of a path c
       findings.map((each) => JSON.stringify({ ...each, file: each.file && realpathSync(each.file) })).sort(),
     ];
   };
-  const numbers = fc.infiniteStream(fc.noBias(fc.nat(1000)));
-  const property = fc.asyncProperty(fc.subarray(IDS, { minLength: 2, maxLength: 4 }), numbers, async (ids, stream) => {
-    const one = <T>(items: readonly T[]): T => items[stream.next().value % items.length];
+  const numbers = fc.iterator(fc.noBias(fc.nat(1000)), { minLength: Infinity });
+  const property = fc.property(fc.subarray(IDS, { minLength: 2, maxLength: 4 }), numbers, async (ids, stream) => {
+    const one = <T>(items: readonly T[]): T => items[stream.next().value! % items.length];
     const objects = ids.flatMap((id) => appOf(id, one(['a', 'b', 'c'])));
     const names = objects.map((_, i) => `${one(FOLDERS)}/${i}.yaml`);
     names.forEach((name, i) => write(name, yamlOf([objects[i]])));
@@ -126,7 +126,7 @@ test('the order of the files, the working directory and the spelling of a path c
     const expected = await resultOf(files);
 
     process.chdir(one(FOLDERS));
-    const shuffled = files.map((file) => [stream.next().value, file] as const).sort(([a], [b]) => a - b);
+    const shuffled = files.map((file) => [stream.next().value!, file] as const).sort(([a], [b]) => a - b);
     expect(await resultOf(shuffled.map(([, file]) => one(SPELLINGS)(file)))).toEqual(expected);
   });
   await fc.assert(property, { numRuns: sampleSize(100), seed: seed(), endOnFailure: true });

@@ -167,7 +167,11 @@ describe('/etc/passwd', () => {
   sampledTest.each<[string, Buffer, string]>([
     ['it leads through more than 4 links', tar({ path: 'etc/passwd', symbolicLink: 'passwd' }), ''],
     ['/etc/passwd is larger than 1 MiB', tar({ ...PASSWD, text: 'x'.repeat(2 ** 20 + 1) }), ''],
-    ['the layers are not a valid tar archive (TAR_ENTRY_INVALID: checksum failure)', Buffer.alloc(600, 'x'), ''],
+    [
+      'the layers are not a valid tar archive (TAR_BAD_ARCHIVE: Unrecognized archive format)',
+      Buffer.alloc(600, 'x'),
+      '',
+    ],
     [
       'the layers are not a valid tar archive (TAR_BAD_ARCHIVE: Truncated input (needed 512 more bytes, only 8 available))',
       tar(PASSWD).subarray(0, 520),

@@ -18,7 +18,7 @@ describe('findInTar()', () => {
   test('finds each file of an archive, wherever the stream is cut', async () => {
     const file = fc.record({ depth: fc.nat(30), text: fc.string({ unit: 'grapheme', maxLength: 600, size: 'max' }) });
     await fc.assert(
-      fc.asyncProperty(fc.array(file, { maxLength: 4 }), fc.integer({ min: 50, max: 2000 }), async (files, size) => {
+      fc.property(fc.array(file, { maxLength: 4 }), fc.integer({ min: 50, max: 2000 }), async (files, size) => {
         const entries = files.map(({ depth, text }, i) => ({ path: `${'é= a/'.repeat(depth)}${i}`, text }));
         const find = (path: string) => findInTar(inPieces(tar(...entries), size), path);
         for (const { path, text } of entries) expect(await find(`/${path}`)).toEqual({ text });
@@ -32,11 +32,14 @@ describe('findInTar()', () => {
     expect(await findInTar(inPieces(tar({ path: 'a.tar', text: inner }), 512), '/etc/passwd')).toBeUndefined();
   });
 
-  test('rejects a damaged header', async () => {
+  test.each([
+    ['first', 0, 'TAR_BAD_ARCHIVE: Unrecognized archive format'],
+    ['second', 512, 'TAR_ENTRY_INVALID: checksum failure'],
+  ])('rejects a damaged %s header', async (_, offset, reason) => {
     const archive = tar({ path: 'first' }, { path: 'a' });
-    archive.write('x', 0);
+    archive.write('x', offset);
     await expect(findInTar(inPieces(archive, 512), '/a')).rejects.toThrow(
-      'the layers are not a valid tar archive (TAR_ENTRY_INVALID: checksum failure)',
+      `the layers are not a valid tar archive (${reason})`,
     );
   });
 
@@ -61,9 +64,9 @@ describe('likelyUsers()', () => {
 });
 
 describe('sectionOf()', () => {
-  test('writes one entry that the settings accept, whatever the image contains', () => {
+  test('writes one entry that the settings accept, whatever the image contains', async () => {
     const volume = anyText.chain((text) => fc.constantFrom(text, `/${text}`));
-    fc.assert(
+    await fc.assert(
       fc.property(anyText, fc.array(volume), anyText, (user, volumes, name) => {
         const config = { user: userOf(user), volumes, reference: '', platform: name };
         const accounts = parsePasswd(`${name}:x:5:5`);

@@ -66,7 +66,7 @@ describe('a kustomization', () => {
       isAbsolute: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(cases, async ({ target: [written, cause], field, start, argument, others, isAbsolute }) => {
+      fc.property(cases, async ({ target: [written, cause], field, start, argument, others, isAbsolute }) => {
         write({ [resolve(root, APP, 'kustomization.yaml')]: field.replace('PATH', written) });
         process.chdir(resolve(root, start));
         const absolute = [argument, ...others].map((each) => resolve(root, each));

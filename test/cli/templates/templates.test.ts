@@ -46,8 +46,8 @@ describe('the app that init writes', () => {
     expect(compilerOptions.strict).toBe(true);
   });
 
-  test('can use the methods of ES2023, such as flatMap()', () => {
-    expect(JSON.parse(texts()['tsconfig.json']).compilerOptions.lib).toEqual(['es2023']);
+  test('can use the methods of ES2025, such as Map.groupBy()', () => {
+    expect(JSON.parse(texts()['tsconfig.json']).compilerOptions.lib).toEqual(['es2025']);
   });
 
   test('imports the cdk8s-plus of the installed build, if it has a plain workload', () => {

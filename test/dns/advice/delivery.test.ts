@@ -237,8 +237,8 @@ describe('the output format for the OpenShift DNS operator', () => {
 });
 
 describe('the configuration values for the EKS add-on', () => {
-  test('hold any Corefile byte for byte, as one line of JSON', () => {
-    fc.assert(
+  test('hold any Corefile byte for byte, as one line of JSON', async () => {
+    await fc.assert(
       fc.property(corefiles, (given) => {
         const values = eksConfigurationValues({
           current: text(''),

@@ -191,9 +191,9 @@ describe('converting a Corefile to the values of the CoreDNS Helm chart', () => 
     });
   });
 
-  test('either fails or gives values that render to the same tokens, for any Corefile', () => {
+  test('either fails or gives values that render to the same tokens, for any Corefile', async () => {
     let values = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(corefiles, fc.constantFrom(undefined, 'cluster.local'), (text, domain) => {
         const ported = text.replace(/^(\S*(?:, \S+)?) \{/gm, (line, key: string) =>
           key.includes(':53') ? line : `${key}:53 {`,

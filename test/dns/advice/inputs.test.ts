@@ -397,8 +397,8 @@ describe('writing a Corefile as YAML', () => {
     expect(yamlParse(yamlText({ text }))).toEqual({ text });
   });
 
-  test('preserves any Corefile byte for byte when the YAML is parsed again', () => {
-    fc.assert(
+  test('preserves any Corefile byte for byte when the YAML is parsed again', async () => {
+    await fc.assert(
       fc.property(fc.oneof(corefiles, soup, fc.string({ unit: 'binary' })), (text) => {
         expect(back(text)).toEqual(config(text));
       }),
@@ -406,8 +406,8 @@ describe('writing a Corefile as YAML', () => {
     );
   });
 
-  test('gives the same YAML when the result is parsed and written again', () => {
-    fc.assert(
+  test('gives the same YAML when the result is parsed and written again', async () => {
+    await fc.assert(
       fc.property(corefiles, (text) => {
         expect(yamlText(back(text))).toBe(yamlText(config(text)));
       }),

@@ -42,8 +42,8 @@ import { judge } from '../../../src/rules/runner/run';
 import { sampleSize } from '../../sample';
 
 describe('the base manifests that the field fuzzer mutates', () => {
-  test.each([28, 36])('have no errors of their own on Kubernetes 1.%i', (minor) => {
-    const errors = [wholeSet(), besideSet(), ...exampleSets(), ...generatedSets(sampleSize(20), 7)]
+  test.each([28, 36])('have no errors of their own on Kubernetes 1.%i', async (minor) => {
+    const errors = [wholeSet(), besideSet(), ...exampleSets(), ...(await generatedSets(sampleSize(20), 7))]
       .flatMap((objects) => judge(objects, RULES, { minor, clusterDomain: 'cluster.local' }))
       .filter(({ finding }) => finding.severity === 'error')
       .map(({ finding }) => `${finding.ruleId} ${finding.name} ${finding.path}`);
@@ -118,14 +118,10 @@ describe("comparing findings with the API server's verdict", () => {
 });
 
 describe('random edits for testing diff against the API server', () => {
-  test('are the same for the same seed, never change a kind or a name, and cover over 300 fields in 1,200 edits', () => {
-    const first = (seed: number) => {
-      const found = [];
-      for (const edit of edits(seed)) if (found.push(edit) === 1200) break;
-      return found;
-    };
-    const found = first(1);
-    expect(first(1).map(({ what }) => what)).toEqual(found.map(({ what }) => what));
+  test('are the same for the same seed, never change a kind or a name, and cover over 300 fields in 1,200 edits', async () => {
+    const first = async (seed: number) => (await edits(seed)).take(1200).toArray();
+    const found = await first(1);
+    expect((await first(1)).map(({ what }) => what)).toEqual(found.map(({ what }) => what));
     expect(found.every(({ old, now }) => old.kind === now.kind)).toBe(true);
     expect(found.filter(({ fields }) => fields.some((field) => /^\w+\.(?:kind|metadata\.name)$/.test(field)))).toEqual(
       [],

@@ -537,8 +537,8 @@ describe('testing the Pod Security rules against the API server', () => {
 });
 
 describe('the synthesized manifests that are applied to the API server', () => {
-  test('include a workload with every option set, which renders a StatefulSet, Services, a PodDisruptionBudget and a NetworkPolicy without errors', () => {
-    const { objects } = renderedSets(0, 1).find(({ name }) => name === 'a workload with everything')!;
+  test('include a workload with every option set, which renders a StatefulSet, Services, a PodDisruptionBudget and a NetworkPolicy without errors', async () => {
+    const { objects } = (await renderedSets(0, 1)).find(({ name }) => name === 'a workload with everything')!;
     expect([...new Set(objects.map(({ kind }) => kind))].sort()).toEqual([
       'NetworkPolicy',
       'PodDisruptionBudget',
@@ -552,8 +552,8 @@ describe('the synthesized manifests that are applied to the API server', () => {
     ).toEqual([]);
   });
 
-  test('include the examples', () => {
-    expect(renderedSets(1, 1).map(({ name }) => name)).toEqual(
+  test('include the examples', async () => {
+    expect((await renderedSets(1, 1)).map(({ name }) => name)).toEqual(
       expect.arrayContaining(['etcd.k8s.yaml', 'elasticsearch.k8s.yaml', 'prometheus.k8s.yaml', 'generated 1']),
     );
   });

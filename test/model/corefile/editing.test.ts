@@ -356,8 +356,8 @@ describe('editing a Corefile to stop the caching of a zone', () => {
   describe('for any generated Corefile and request', () => {
     const runs = { numRuns: sampleSize(1000) };
 
-    test('changes nothing when it is applied a second time', () => {
-      fc.assert(
+    test('changes nothing when it is applied a second time', async () => {
+      await fc.assert(
         fc.property(corefiles, requests, (text, request) => {
           const result = patchCache(text, request);
           if (!result.refusal) {
@@ -368,7 +368,7 @@ describe('editing a Corefile to stop the caching of a zone', () => {
       );
     });
 
-    test('changes no comment and no token outside a cache directive', () => {
+    test('changes no comment and no token outside a cache directive', async () => {
       const others = (text: string) =>
         parse(text).blocks.flatMap(({ keys, directives }) => [
           ...keys.map((key) => key.text),
@@ -377,7 +377,7 @@ describe('editing a Corefile to stop the caching of a zone', () => {
             .flatMap(({ tokens }) => tokens.map((token) => token.text)),
         ]);
       const comments = (text: string) => text.match(/#.*/g);
-      fc.assert(
+      await fc.assert(
         fc.property(corefiles, requests, (text, request) => {
           const result = patchCache(text, request);
           if (result.refusal) return;
@@ -388,8 +388,8 @@ describe('editing a Corefile to stop the caching of a zone', () => {
       );
     });
 
-    test('only inserts text when it disables caching, and keeps every original character in order', () => {
-      fc.assert(
+    test('only inserts text when it disables caching, and keeps every original character in order', async () => {
+      await fc.assert(
         fc.property(corefiles, requests, (text, { zones, disable }) => {
           const result = patchCache(text, { zones, disable });
           if (result.refusal) return;
@@ -401,8 +401,8 @@ describe('editing a Corefile to stop the caching of a zone', () => {
       );
     });
 
-    test('keeps the style of line endings, and adds no trailing whitespace', () => {
-      fc.assert(
+    test('keeps the style of line endings, and adds no trailing whitespace', async () => {
+      await fc.assert(
         fc.property(corefiles, requests, (text, request) => {
           const result = patchCache(text, request);
           if (result.refusal) return;
@@ -415,8 +415,8 @@ describe('editing a Corefile to stop the caching of a zone', () => {
       );
     });
 
-    test('changes nothing when a request to remove the disable lines is applied a second time', () => {
-      fc.assert(
+    test('changes nothing when a request to remove the disable lines is applied a second time', async () => {
+      await fc.assert(
         fc.property(corefiles, requests, (text, { zones, denial }) => {
           const request = { zones, disable: [], withoutDisable: true, denial };
           const result = patchCache(text, request);
@@ -427,9 +427,9 @@ describe('editing a Corefile to stop the caching of a zone', () => {
       );
     });
 
-    test('produces a Corefile that no longer caches negative answers, or limits their TTL, as requested', () => {
+    test('produces a Corefile that no longer caches negative answers, or limits their TTL, as requested', async () => {
       let edits = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(corefiles, requests, (text, request) => {
           const result = patchCache(text, request);
           if (result.refusal) return;

@@ -184,8 +184,8 @@ describe('the Corefile lexer', () => {
     ]);
   });
 
-  test('records the correct offset, line and column of every token', () => {
-    fc.assert(
+  test('records the correct offset, line and column of every token', async () => {
+    await fc.assert(
       fc.property(soup, (source) =>
         tokenise(source).tokens.every(({ text, start, end, line, column, quoted }) => {
           const before = source.slice(0, start);
@@ -287,8 +287,8 @@ describe('the Corefile parser', () => {
     expect(print(parse(text))).toBe(text),
   );
 
-  test('prints any generated text byte for byte after parsing it', () => {
-    fc.assert(
+  test('prints any generated text byte for byte after parsing it', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string({ unit: 'binary' }), soup, corefiles), (text) => print(parse(text)) === text),
       { numRuns: 500 },
     );

@@ -58,8 +58,8 @@ const CHANGES: Array<(text: string) => string> = [
 ];
 
 describe('with hideValues', () => {
-  test('no report of check or diff prints any part of a field value that is not a name', () => {
-    fc.assert(
+  test('no report of check or diff prints any part of a field value that is not a name', async () => {
+    await fc.assert(
       fc.property(ways, ways, fc.constantFrom(...CHANGES), (inOld, inNew, change) => {
         const [old, next] = [yamlOf(planted(OBJECTS, inOld)), change(yamlOf(planted(OBJECTS, inNew)))];
         expect(PLANTED.exec(allReports(old, next))?.[0]).toBeUndefined();
@@ -68,11 +68,11 @@ describe('with hideValues', () => {
     );
   });
 
-  test('no report of check prints a field value from the incorrect example in the documentation of any rule', () => {
+  test('no report of check prints a field value from the incorrect example in the documentation of any rule', async () => {
     const folder = join(ROOT, 'docs/rules');
     const examples = pagesIn(folder, () => true).map((id) => readBlocks(folder, id)[0].yaml);
     expect(examples.length).toBeGreaterThan(100);
-    const samples = fc.sample(ways, examples.length);
+    const samples = await fc.sample(ways, { numRuns: examples.length });
     const leaks = sample([...examples.entries()], 10).flatMap(([i, example]) => {
       const reports = checkReports(yamlOf(planted(objectsIn(example), samples[i])));
       return PLANTED.exec(Object.values(reports).join('\n'))?.[0] ?? [];
@@ -80,14 +80,14 @@ describe('with hideValues', () => {
     expect(leaks).toEqual([]);
   });
 
-  test('no report prints a value from a line that is invalid YAML, or that YAML reads in an unintended way', () => {
+  test('no report prints a value from a line that is invalid YAML, or that YAML reads in an unintended way', async () => {
     const lines = MANIFESTS.split('\n');
     const stray = fc.constantFrom(
       ...['§', '- §', '*§', '&§ §', '!§ §', '!!int §', '"§', "'§'§'", '"§\\q"', '{§', '{§}', '[§]', '|§', '@§', '%§'],
       ...['§ §: §', '§:§', 'a: §: §', '{{ § }}', '${§}', '\t§', '§\u200b', '§\ufffd', '# §', '--- §', '... §'],
     );
     const place = fc.tuple(fc.nat(lines.length - 1), fc.nat(18), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(stray, word, place, (pattern, text, [at, indent, isValue]) => {
         const written = pattern.replaceAll('§', text);
         // A bare word in the place of a name is a name.
@@ -101,8 +101,8 @@ describe('with hideValues', () => {
     );
   });
 
-  test('neither the results of the API nor the message of a failed assertion contain any part of a field value', () => {
-    fc.assert(
+  test('neither the results of the API nor the message of a failed assertion contain any part of a field value', async () => {
+    await fc.assert(
       fc.property(ways, fc.constantFrom(...CHANGES), fc.constantFrom('', 'a: *qxzj'), (inNew, change, end) => {
         const next = change(yamlOf(planted(OBJECTS, inNew))) + end;
         expect(PLANTED.exec(apiOutput(MANIFESTS, next))?.[0]).toBeUndefined();

@@ -182,8 +182,8 @@ function allOutput(old: string, now: string): string {
 
 test.each(sample(PLACES, Math.max(2, sampleSize(PLACES.length))))(
   'no output of check or diff leaks any part of a password in %s',
-  (_, password, plant) => {
-    fc.assert(
+  async (_, password, plant) => {
+    await fc.assert(
       fc.property(password, password, layout, fc.constantFrom('db', 'renamed'), (old, now, write, name) => {
         expect(
           PIECE.exec(allOutput(write(objects(plant(old))), write(objects(plant(now), name))))?.[0],

@@ -38,9 +38,9 @@ describe('splitting a file into YAML documents', () => {
     });
   });
 
-  test('records the correct start offset of every document', () => {
+  test('records the correct start offset of every document', async () => {
     const line = fc.constantFrom('---', '--- # x', 'a: 1', '', '----', ' ---', '\r');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line), (lines) => {
         const text = lines.join('\n');
         for (const chunk of documents(text)) {
@@ -258,7 +258,7 @@ env:
     expect([new Locator(text).offset(['16']), new Locator(text).offset(['true'])]).toEqual([6, 12]);
   });
 
-  test('finds the position of every scalar in randomly generated documents', () => {
+  test('finds the position of every scalar in randomly generated documents', async () => {
     const leaf = fc.oneof(fc.integer(), fc.boolean(), fc.stringMatching(/^[a-z]{1,8}$/));
     const tree = fc.letrec((tie) => ({
       node: fc.oneof(
@@ -274,7 +274,7 @@ env:
             paths(below, [...path, Array.isArray(value) ? Number(key) : key]),
           )
         : [[path, value]];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(fc.stringMatching(/^[a-z]{2,5}$/), tree), fc.boolean(), (object, flow) => {
         const text = stringify(object, { collectionStyle: flow ? 'flow' : 'any', version: '1.1' });
         const { value } = readDocument(text);

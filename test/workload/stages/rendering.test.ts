@@ -225,8 +225,8 @@ describe('the YAML writer of FastApp', () => {
     expect(ours.split('---\n')).toEqual(theirs.split('---\n'));
   });
 
-  test('writes any generated JSON exactly as cdk8s does', () => {
-    fc.assert(
+  test('writes any generated JSON exactly as cdk8s does', async () => {
+    await fc.assert(
       fc.property(fc.array(map, { minLength: 1, maxLength: 3 }), (docs) => {
         const { ours, theirs } = written(...docs);
         expect(ours).toBe(theirs);
@@ -309,7 +309,7 @@ describe('the synth of FastApp', () => {
 });
 
 describe('comparing JSON values', () => {
-  test('a value equals its copy, and equals another value only if both serialize alike with sorted keys', () => {
+  test('a value equals its copy, and equals another value only if both serialize alike with sorted keys', async () => {
     const sorted = (value: unknown): unknown =>
       value === null || typeof value !== 'object'
         ? value
@@ -320,8 +320,8 @@ describe('comparing JSON values', () => {
                 .sort(([a], [b]) => (a < b ? -1 : 1))
                 .map(([key, item]) => [key, sorted(item)]),
             );
-    fc.assert(
-      fc.property(fc.jsonValue({ noUnicodeString: true }), fc.jsonValue({ maxDepth: 1 }), (a, b) => {
+    await fc.assert(
+      fc.property(fc.jsonValue(), fc.jsonValue({ maxDepth: 1 }), (a, b) => {
         expect(isSame(a, structuredClone(a))).toBe(true);
         expect(isSame(a, b)).toBe(JSON.stringify(sorted(a)) === JSON.stringify(sorted(b)));
       }),

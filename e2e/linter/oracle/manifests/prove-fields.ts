@@ -37,11 +37,11 @@ const SHOWN = 3;
  * the construct and the examples with two. Another third have mistakes or conflicting fields in the objects that
  * accompany a StatefulSet.
  */
-export function mutantsOf(count: number, seed: number, fields: KnownFields): Mutant[] {
+export async function mutantsOf(count: number, seed: number, fields: KnownFields): Promise<Mutant[]> {
   const asTheyAre = [wholeSet(), besideSet()].flatMap((objects) =>
     objects.map((_object, index) => withChanges(objects, index, [])),
   );
-  return [...asTheyAre, ...inSets(count, seed, fields), ...beside(Math.ceil(count / 3), seed, fields)];
+  return [...asTheyAre, ...(await inSets(count, seed, fields)), ...beside(Math.ceil(count / 3), seed, fields)];
 }
 
 function beside(count: number, seed: number, fields: KnownFields): Mutant[] {
@@ -59,10 +59,10 @@ function take<T>(generator: Generator<T>, many: number): T[] {
   return Array.from({ length: many }, () => generator.next().value as T);
 }
 
-function inSets(count: number, seed: number, fields: KnownFields): Mutant[] {
+async function inSets(count: number, seed: number, fields: KnownFields): Promise<Mutant[]> {
   const random = randomOf(seed);
   const whole = wholeSet();
-  const others = [...exampleSets(), ...generatedSets(50, seed)];
+  const others = [...exampleSets(), ...(await generatedSets(50, seed))];
   const single = some([...eachMistake(whole, fields.read.values())], Math.ceil(count / 2), random);
   const double = take(chanceMistakes(whole, random), Math.ceil(count / 4));
   const each = Math.ceil(count / 4 / others.length);
@@ -73,14 +73,14 @@ function inSets(count: number, seed: number, fields: KnownFields): Mutant[] {
  * Applies up to `count` single relations to the base StatefulSet. For a quarter as many, it applies two random
  * relations to any StatefulSet.
  */
-export function relatedMutants(count: number, seed: number): { mutants: Mutant[]; kinds: Tally } {
+export async function relatedMutants(count: number, seed: number): Promise<{ mutants: Mutant[]; kinds: Tally }> {
   const random = randomOf(seed);
   const whole = wholeSet();
   const relations = relationsOf(whole.find(({ kind }) => kind === 'StatefulSet'));
   const tried = some(relations, count, random);
   const kinds = new Tally();
   for (const { kind } of tried) kinds.add(kind);
-  const sets = [whole, ...exampleSets(), ...generatedSets(50, seed)].filter((objects) =>
+  const sets = [whole, ...exampleSets(), ...(await generatedSets(50, seed))].filter((objects) =>
     objects.some(({ kind }) => kind === 'StatefulSet'),
   );
   const chance = chanceRelations(sets, relations, random);

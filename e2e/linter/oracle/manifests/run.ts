@@ -2,7 +2,7 @@
 import { relative, resolve } from 'path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { APPLY_KINDS } from './applies/applier';
-import { edits } from './fields/edits';
+import { type Edit, edits } from './fields/edits';
 import { KnownFields, knownFields } from './fields/known-fields';
 import { HARMLESS_AFTER_APPLY, KNOWN_DIFFERENCES, UNREADABLE } from './known-differences';
 import { PageBlock, pagesIn, readBlocks } from './page-blocks';
@@ -124,8 +124,8 @@ async function pageParts(options: Options): Promise<Part[]> {
 }
 
 /** Applies what the library renders with kubectl. */
-function renderingParts({ kubernetes: versions, seed }: Options): Promise<Part[]> {
-  const sets = renderedSets(GENERATED, seed);
+async function renderingParts({ kubernetes: versions, seed }: Options): Promise<Part[]> {
+  const sets = await renderedSets(GENERATED, seed);
   return Promise.all(
     versions.map((version) => attempt(`rendering, Kubernetes ${version}`, () => proveRendering(sets, version))),
   );
@@ -148,9 +148,9 @@ async function fieldParts({
   kinds,
   edits: texts,
 }: Options): Promise<Part[]> {
-  const fields = knownFields(seed);
+  const fields = await knownFields(seed);
   if (list) console.log(listed(fields));
-  const mutants = mutantsOf(count, seed, fields)
+  const mutants = (await mutantsOf(count, seed, fields))
     .filter(
       ({ objects, changed, fields: [field] }) => kinds?.includes(field?.split('.')[0] ?? objects[changed].kind) ?? true,
     )
@@ -177,7 +177,7 @@ async function fieldParts({
 
 /** Tests values that are only wrong in combination, such as duplicates, exclusive fields, and requests with limits. */
 async function relationParts({ count, seed, kubernetes: versions, pages, edits: texts }: Options): Promise<Part[]> {
-  const { mutants: all, kinds } = relatedMutants(count, seed);
+  const { mutants: all, kinds } = await relatedMutants(count, seed);
   const mutants = all.filter((mutant) => isNamedBy(texts, mutant));
   console.error(`seed ${seed}`);
   const made: Part = {
@@ -209,17 +209,16 @@ function standardParts({ count, seed, kubernetes: versions }: Options): Promise<
 /** Tests the forecasts of `diff` for updates to existing objects. */
 async function changeParts({ count, seed, kubernetes: versions, kinds, edits: texts }: Options): Promise<Part[]> {
   console.error(`seed ${seed}`);
-  const wanted = function* () {
-    for (const edit of edits(seed)) {
-      if (isNamedBy(texts, edit) && (kinds?.includes(edit.old.kind) ?? true)) yield edit;
-    }
-  };
+  const isWanted = (edit: Edit) => isNamedBy(texts, edit) && (kinds?.includes(edit.old.kind) ?? true);
+  const wanted = async () => (await edits(seed)).filter(isWanted);
   const parts: Part[] = [];
   for (const kind of APPLY_KINDS) {
     const onEachVersion = (what: string, prove: (version: Version) => Promise<Part>): Promise<Part[]> =>
       Promise.all(versions.map((version) => attempt(`${kind} ${what}, Kubernetes ${version}`, () => prove(version))));
     parts.push(
-      ...(await onEachVersion('changes', (version) => proveChanges(version, kind, wanted(), Math.ceil(count / 4)))),
+      ...(await onEachVersion('changes', async (version) =>
+        proveChanges(version, kind, await wanted(), Math.ceil(count / 4)),
+      )),
     );
     if (texts) continue;
     parts.push(

@@ -162,9 +162,9 @@ slowTest('every style that kubectl accepts is read as kubectl reads it', () => {
 slowTest('tabs are accepted and refused where kubectl accepts and refuses them', () => {
   expectAgreement(compare('tabs', documentsWithTabs()));
 });
-slowTest('scalars are read as kubectl reads them', () => {
-  expectAgreement(compare('scalars', fc.sample(entry, { numRuns: SCALARS, seed })));
+slowTest('scalars are read as kubectl reads them', async () => {
+  expectAgreement(compare('scalars', await fc.sample(entry, { numRuns: SCALARS, seed })));
 });
-slowTest('damaged manifests are read as kubectl reads them, apart from a few refusals', () => {
-  expectAgreement(compare('damaged manifests', fc.sample(damaged(), { numRuns: DAMAGED, seed })), TOLERATED);
+slowTest('damaged manifests are read as kubectl reads them, apart from a few refusals', async () => {
+  expectAgreement(compare('damaged manifests', await fc.sample(damaged(), { numRuns: DAMAGED, seed })), TOLERATED);
 });

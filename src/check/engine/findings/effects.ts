@@ -1,10 +1,9 @@
 import type { CheckedFinding } from './checked-finding';
-import { groupBy } from '../../../model/values/collections';
 import { withoutConsequences } from '../../../rules/engine';
 
 /** Drops the findings that follow from another one. A finding that the settings have suppressed is no longer a cause. */
 export function withoutEffects(findings: readonly CheckedFinding[]): CheckedFinding[] {
-  const byTopic = groupBy(
+  const byTopic = Map.groupBy(
     findings.filter(({ topic }) => topic !== undefined),
     ({ topic }) => topic,
   );

@@ -1,7 +1,6 @@
 // Findings are merged only for printing, so that a suppression or a baseline for one object hides nothing of another.
 import type { CheckedFinding } from './checked-finding';
 import { countsOf } from './summary';
-import { groupBy } from '../../../model/values/collections';
 import { withOthers } from '../../../rules/engine';
 import { SEVERITIES, type Severity } from '../../../rules/rule';
 import type { CheckResult } from '../check-result';
@@ -9,7 +8,7 @@ import { buildsOf } from '../kustomize/shared-findings';
 
 /** Lets one finding stand for those that are alike, and name them. The summary then counts what is printed. */
 export function mergedForPrinting(result: CheckResult): CheckResult {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     result.findings.filter(({ alike }) => alike !== undefined),
     (finding) => JSON.stringify([finding.alike!.group, [...buildsOf(finding)].sort()]),
   );

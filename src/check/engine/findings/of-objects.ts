@@ -4,7 +4,7 @@ import type { Alike, CheckedFinding } from './checked-finding';
 import { type FilePosition, made } from './made-finding';
 import { PLACEHOLDER, isPlaceholder, isStarter, placeholderProblem } from './placeholders';
 import { resolvedByTools } from './server-side';
-import { addNew, groupBy } from '../../../model/values/collections';
+import { addNew } from '../../../model/values/collections';
 import { type FieldPath, type Json, shown } from '../../../model/values/json';
 import type { DetailedFinding } from '../../../rules/details';
 import { type Judged, RULES, reportedBy } from '../../../rules/engine';
@@ -45,7 +45,7 @@ export function findingsOfObjects(input: CheckedObjects, settings: Settings, pla
 
   const maker = new FindingMaker(input, settings, places);
   const hasPlaceholder = ({ finding, object, path }: Judged): boolean => isPlaceholder(finding.ruleId, object, path);
-  const placeholders = groupBy(byGroup.flat().filter(hasPlaceholder), ({ object }) => object);
+  const placeholders = Map.groupBy(byGroup.flat().filter(hasPlaceholder), ({ object }) => object);
   const knownIds = ruleIds(custom.rules);
   return [
     ...[...placeholders.values()].map((ofObject) => maker.ofPlaceholders(ofObject)),

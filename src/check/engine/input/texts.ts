@@ -7,7 +7,7 @@ import type { PositionFinder } from './place';
 import type { Source } from './source';
 import { unusedFiles } from './unapplied';
 import { type UnrenderedFile, unrenderedFiles } from './unrendered-files';
-import { groupBy, uniqueBy } from '../../../model/values/collections';
+import { uniqueBy } from '../../../model/values/collections';
 import { type InputProblem, markedAsFreeOfInput } from '../../../model/yaml/input-problem';
 import { acknowledged } from '../../../rules/engine';
 import type { Finding } from '../../../rules/finding';
@@ -224,7 +224,7 @@ function looseGroups(contents: readonly Content[], kustomizations: Kustomization
     const above = foldersAbove(normal(source.file)).find((folder) => folders.has(folder));
     return above && (kustomizations.appliedFolderOf(source, above) ?? above);
   };
-  return [...groupBy(contents, ownerOf)].map(([folder, own]): Group => {
+  return [...Map.groupBy(contents, ownerOf)].map(([folder, own]): Group => {
     const kind = folder !== undefined && folders.has(folder) ? 'unlisted' : 'loose';
     const objects = own.flatMap(([, content]) => content.objects);
     return { kind, objects, folder, sources: own.map(([source]) => source) };

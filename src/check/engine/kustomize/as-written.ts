@@ -7,7 +7,7 @@ import { type Patchable, isTarget, patchTargetsOf } from './patch-targets';
 import { itemsIn } from './references';
 import { nameOf } from '../../../model/objects/object-name';
 import { namespaceOf } from '../../../model/objects/object-set';
-import { addNew, groupBy } from '../../../model/values/collections';
+import { addNew } from '../../../model/values/collections';
 import { type Json, list, map, text } from '../../../model/values/json';
 import type { LoadedObject } from '../input/load';
 
@@ -17,7 +17,7 @@ export function objectsAsWritten(top: Kustomization, sources: BuildSources): Map
   const resources = collector.collect(top, []);
   // A component is only ever a part of something else.
   if (isComponent(top)) for (const resource of resources) resource.gaps.add('base');
-  const parts = groupBy(resources, ({ part }) => (part ?? top).folder);
+  const parts = Map.groupBy(resources, ({ part }) => (part ?? top).folder);
   return new Map([...parts].map(([folder, own]) => [folder, own.map(({ loaded }) => loaded)]));
 }
 

@@ -1,7 +1,7 @@
 // Each group is judged by itself, but it may refer to the objects of another. `check` and `diff` both find those here.
 import { nameOf } from '../../../model/objects/object-name';
 import { CLUSTER_SCOPED, namespaceOf } from '../../../model/objects/object-set';
-import { append, groupBy } from '../../../model/values/collections';
+import { append } from '../../../model/values/collections';
 import { type Json, text } from '../../../model/values/json';
 import type { Group } from '../input/groups';
 import type { LoadedObject } from '../input/load';
@@ -64,7 +64,7 @@ export class Neighbourhood<M extends Member> {
       for (const claim of claims) firstFreeSet.set(claim, index + 1);
       return index;
     };
-    return [...groupBy(members, setOf).values()];
+    return [...Map.groupBy(members, setOf).values()];
   }
 }
 

@@ -1,7 +1,7 @@
 // Each build is judged by itself. This drops the findings about missing objects that another build or a loose file has.
 import { Neighbourhood, scopeOf, titleOf } from './neighbourhood';
 import { namespaceOf } from '../../../model/objects/object-set';
-import { groupBy, uniqueBy } from '../../../model/values/collections';
+import { uniqueBy } from '../../../model/values/collections';
 import { type Json, formatPath } from '../../../model/values/json';
 import { type Judged, RULES } from '../../../rules/engine';
 import type { Rule } from '../../../rules/rule';
@@ -93,7 +93,7 @@ function compatibleSets(groups: readonly Group[], neighbourhood: Neighbourhood<G
   const sorted = [...groups].sort((a, b) => ((a.folder ?? '') < (b.folder ?? '') ? -1 : 1));
   const keyOf = (group: Group): unknown =>
     group.kind === 'unlisted' ? group : [...new Set(objectsOf(group).map(scopeOf))].filter(Boolean).sort().join();
-  return [...groupBy(sorted, keyOf).values()].flatMap((alike) => neighbourhood.withoutVariants(alike));
+  return [...Map.groupBy(sorted, keyOf).values()].flatMap((alike) => neighbourhood.withoutVariants(alike));
 }
 
 /** The objects of other groups that the members may refer to. */

@@ -2,7 +2,6 @@
 import { valuesOf } from './documents';
 import { type Kustomization, generatedNamesOf, reachedFrom, resourceFilesOf } from './kustomization';
 import { nameOf } from '../../../model/objects/object-name';
-import { groupBy } from '../../../model/values/collections';
 import { type Json, isMap, map, text } from '../../../model/values/json';
 import { type LoadedObject, type LoadedSource, load } from '../input/load';
 import type { Source } from '../input/source';
@@ -101,8 +100,8 @@ class Candidates {
     private readonly hasSource: boolean,
     private readonly withoutAffixes: (name: string) => string,
   ) {
-    this.byKind = groupBy(objects, ({ object }) => object.kind);
-    this.byName = groupBy(objects, ({ object }) => `${object.kind} ${nameOf(object)}`);
+    this.byKind = Map.groupBy(objects, ({ object }) => object.kind);
+    this.byName = Map.groupBy(objects, ({ object }) => `${object.kind} ${nameOf(object)}`);
   }
 
   /** A transformer may rename an object too. Its source is then the one with the longest name that the new name contains. */

@@ -3,7 +3,6 @@ import { isHelperImage } from '../../../facts/helpers';
 import { PRESUMED } from '../../../facts/recognition';
 import type { StatedImages } from '../../../facts/stated/stated-images';
 import { CLASS_ANNOTATION, MEMBERS_ANNOTATION, QUORUM } from '../../identity/labels';
-import { groupBy } from '../../values/collections';
 import { type Json, text } from '../../values/json';
 import { ObjectSet } from '../object-set';
 import { hasNamedMembers } from '../purpose/purpose';
@@ -26,7 +25,7 @@ export function missingFacts(objects: readonly Json[], stated: StatedImages): Mi
   const { sets } = new ObjectSet(objects, stated);
   const imagesWith = (lack: (image: string, facts: StatedImages) => boolean): string[] =>
     listOf(
-      [...groupBy(sets, (set) => set.images)].flatMap(([facts, alike]) =>
+      [...Map.groupBy(sets, (set) => set.images)].flatMap(([facts, alike]) =>
         [...new Set(alike.flatMap(runningImages))].filter(
           (image) => image !== '' && !isHelperImage(image) && lack(image, facts),
         ),

@@ -1,10 +1,10 @@
 // Reads from the manifests which connections the helper pods of a server class open.
-import type { ObjectSet } from '../object-set';
-import type { SetView } from '../set-view';
 import type { Address } from './target-ports';
 import { DATABASES_COMPONENT } from '../../identity/added-databases';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../identity/labels';
 import { type Json, list, map, text } from '../../values/json';
+import type { ObjectSet } from '../object-set';
+import type { SetView } from '../set-view';
 import { otherPodTemplates } from '../workloads';
 
 const ROLES = ['backup', 'verify', 'restore', DATABASES_COMPONENT] as const;

@@ -1,7 +1,7 @@
 import { type MountView, claimNames, mountHolding, mountsOf, normalPath, pathBelow } from './mounts';
-import type { ContainerView, SetView } from '../set-view';
 import { type VolumeView, volumesOf } from './volumes';
 import { type FieldPath, type Json, list, map, text } from '../../values/json';
+import type { ContainerView, SetView } from '../set-view';
 
 /** The names of the volume sources whose files the kubelet writes, for messages. */
 export const FILE_SOURCES: Readonly<Record<string, string>> = {

@@ -1,11 +1,11 @@
 // With `subPathExpr`, each pod can mount its own key of a ConfigMap or Secret.
 import { listingOf } from './file-access';
 import { type MountView, mountsOf, normalPath } from './mounts';
-import { ordinalRange } from '../ordinal-range';
-import { type ContainerView, SetView } from '../set-view';
 import { kindOfVolume, volumesOf } from './volumes';
 import { POD_INDEX_LABEL, POD_NAME_LABEL } from '../../identity/labels';
 import { list, map, text } from '../../values/json';
+import { ordinalRange } from '../ordinal-range';
+import { type ContainerView, SetView } from '../set-view';
 
 const REFERENCE = /\$\(([\w.-]+)\)/g;
 /** No path is longer than this. Variables that refer to each other can double in length at each step. */

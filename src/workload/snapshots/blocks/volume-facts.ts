@@ -2,7 +2,6 @@ import { type Fact, fact, sortedBy } from './snapshot-block';
 import type { ContainerView, SetView } from '../../../model/objects/set-view';
 import { claimNames, devicesOf, isWithin, type MountView, mountsOf } from '../../../model/objects/storage/mounts';
 import { isSecretName } from '../../../model/secrets/names';
-import { groupBy } from '../../../model/values/collections';
 import { type Json, isMap, isSet, list, map, text } from '../../../model/values/json';
 import { pairs } from '../../../model/values/selector';
 
@@ -125,7 +124,7 @@ function useLines(set: SetView, volume: string, described: ReadonlySet<string>):
   const own = mounts.filter(({ name }) => name === volume);
   if (own.length === 0) return ['not mounted'];
 
-  const places = [...groupBy(own, placeOf)].map(([place, same]) => {
+  const places = [...Map.groupBy(own, placeOf)].map(([place, same]) => {
     const containers = same.map(({ holder }) => holder.container.name).sort();
     return `${place} in ${containers.join(', ')}`;
   });

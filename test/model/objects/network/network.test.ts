@@ -117,8 +117,8 @@ describe('checking the Corefiles in ConfigMaps', () => {
     expect(ids(configMap('coredns', { Corefile: ofPlatform(platform, 'cache 30') }))).toEqual([]);
   });
 
-  test('never throws on generated text, and gives every finding a line and a column', () => {
-    fc.assert(
+  test('never throws on generated text, and gives every finding a line and a column', async () => {
+    await fc.assert(
       fc.property(fc.oneof(soup, corefiles), (text) => {
         const objects = [
           configMap('coredns', { Corefile: text }),

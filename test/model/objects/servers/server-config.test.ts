@@ -101,8 +101,8 @@ describe('a data directory that is set by a flag, a variable, a script or a file
   const folder = fc.stringMatching(/^[a-z][a-z0-9_-]{0,8}$/);
   const given = (each: Server, name: string, value: string) => rendering(each.image, FORMS[name](each, value));
 
-  test('is found wherever it is set, and causes a warning if it is not on a PVC', () => {
-    fc.assert(
+  test('is found wherever it is set, and causes a warning if it is not on a PVC', async () => {
+    await fc.assert(
       fc.property(server, form, folder, (each, name, below) => {
         const [config] = serverConfigs(new ObjectSet(given(each, name, `/data/${below}`)).sets[0]);
         const names = { settings: [each.option, each.variable ?? []].flat(), keys: [each.key] };
@@ -114,8 +114,8 @@ describe('a data directory that is set by a flag, a variable, a script or a file
     );
   });
 
-  test('causes a hazard in diff only if its path changes, and the id of the hazard does not depend on where it is set', () => {
-    fc.assert(
+  test('causes a hazard in diff only if its path changes, and the id of the hazard does not depend on where it is set', async () => {
+    await fc.assert(
       fc.property(server, form, form, folder, (each, one, other, below) => {
         const accepted = (before: string, after: string, value: string) =>
           hazards(given(each, before, `/data/${below}`), given(each, after, value)).map(

@@ -47,12 +47,10 @@ export function exampleSets(): any[][] {
 }
 
 /** The manifests that `StatefulWorkload` renders for random declarations. */
-export function generatedSets(count: number, seed: number): any[][] {
-  return fc
-    .sample(declarations, { numRuns: count, seed })
-    .map(madeValid)
-    .map((declaration) => {
-      const { service, set, budget } = render(declaration);
-      return [service, set, budget].filter((object) => object !== undefined);
-    });
+export async function generatedSets(count: number, seed: number): Promise<any[][]> {
+  const generated = await fc.sample(declarations, { numRuns: count, seed });
+  return generated.map(madeValid).map((declaration) => {
+    const { service, set, budget } = render(declaration);
+    return [service, set, budget].filter((object) => object !== undefined);
+  });
 }

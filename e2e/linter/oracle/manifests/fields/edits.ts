@@ -21,7 +21,11 @@ const ADDRESS = /^\w+\.(?:apiVersion|kind|metadata|metadata\.(?:name|generateNam
  * edits of two fields in the manifests of the examples and the constructs. Many edits are invalid regardless of the old
  * object, which only the API server can tell.
  */
-export function* edits(seed: number): Generator<Edit> {
+export async function edits(seed: number): Promise<Generator<Edit>> {
+  return editsWith(await generatedSets(50, seed), seed);
+}
+
+function* editsWith(generated: readonly any[][], seed: number): Generator<Edit> {
   const random = randomOf(seed);
   const targets = [wholeSet(), besideSet()]
     .flat()
@@ -34,7 +38,7 @@ export function* edits(seed: number): Generator<Edit> {
     ]);
   }
   const alone = [...byField.values()].map((changes) => some(changes, changes.length, random));
-  const sets = [...exampleSets(), ...generatedSets(50, seed)].map((objects) => chanceMistakes(objects, random));
+  const sets = [...exampleSets(), ...generated].map((objects) => chanceMistakes(objects, random));
   for (let turn = 0; alone.some((changes) => turn < changes.length); turn++) {
     for (const { base, ...change } of alone.flatMap((changes) => changes[turn] ?? [])) {
       const {

@@ -24,9 +24,9 @@ export interface KnownFields {
  * Finds the fields that the rules read, by running them on objects that record every read, and the fields that the
  * construct renders.
  */
-export function knownFields(seed: number): KnownFields {
+export async function knownFields(seed: number): Promise<KnownFields> {
   const bases = [wholeSet(), besideSet()];
-  const sets = [...bases, ...exampleSets(), ...generatedSets(50, seed)];
+  const sets = [...bases, ...exampleSets(), ...(await generatedSets(50, seed))];
   const reads = new Reads();
   const watch = (objects: readonly any[]) =>
     judge(

@@ -15,7 +15,7 @@ export interface RenderedSet {
 }
 
 /** The committed manifests of the examples, a workload that has everything, and generated declarations. */
-export function renderedSets(generated: number, seed: number): RenderedSet[] {
+export async function renderedSets(generated: number, seed: number): Promise<RenderedSet[]> {
   const examples = exampleManifests().map((file) => ({
     name: basename(file),
     objects: parseAllDocuments(readFileSync(file, 'utf8'))
@@ -25,6 +25,6 @@ export function renderedSets(generated: number, seed: number): RenderedSet[] {
   return [
     ...examples,
     { name: 'a workload with everything', objects: fullWorkload() },
-    ...generatedSets(generated, seed).map((objects, i) => ({ name: `generated ${i + 1}`, objects })),
+    ...(await generatedSets(generated, seed)).map((objects, i) => ({ name: `generated ${i + 1}`, objects })),
   ];
 }
