@@ -20,6 +20,8 @@ const LOADER = { '/usr/bin/true': '/usr/bin/true' };
 const BUCKET = 'backups';
 const PORTS = { http: 8333, https: 8443 };
 const LABELS = { app: 's3' };
+/** Without a request, the server gets almost no CPU time on a busy machine. */
+const RESOURCES = { requests: { cpu: '100m' } };
 /** Seconds for a start on a busy machine. */
 const START = 240;
 const ADMIN = { accessKey: 'admin', secretKey: 'admin-secret' };
@@ -142,7 +144,7 @@ function serverObjects(namespace: string, certificate: Readonly<Record<string, s
     securityContext: { ...RESTRICTED.pod, fsGroup: RESTRICTED.pod.runAsUser },
     terminationGracePeriodSeconds: 5,
     enableServiceLinks: false,
-    containers: [serverContainer(), clientContainer()],
+    containers: [storageContainer(), serverContainer(), clientContainer()],
     volumes: [{ name: 'config', secret: { secretName: 's3' } }],
   };
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '4Gi' } } };
@@ -168,19 +170,37 @@ function serverObjects(namespace: string, certificate: Readonly<Record<string, s
   ];
 }
 
+/** The master and the volume server, which store the contents of the files. */
+function storageContainer(): object {
+  return {
+    name: 'storage',
+    image: SEAWEEDFS,
+    command: [
+      ...['/usr/bin/weed', 'server', '-dir=/data', '-ip=127.0.0.1'],
+      ...['-master.peers=none', '-master.telemetry=false', '-master.volumeSizeLimitMB=1024'],
+      ...['-volume.max=32', '-volume.preStopSeconds=0', '-volume.minFreeSpace=100MiB'],
+    ],
+    resources: RESOURCES,
+    volumeMounts: [{ name: 'data', mountPath: '/data' }],
+    securityContext: RESTRICTED.container,
+  };
+}
+
+/**
+ * The filer and its S3 API. As parts of `weed server`, they would know the master without its gRPC port, and be
+ * redirected to it. If the second connection then arrives before the first has ended, the master uses a whole core
+ * until it stops. That is more likely on a busy machine.
+ */
 function serverContainer(): object {
   return {
     name: 's3',
     image: SEAWEEDFS,
     command: [
-      ...['/usr/bin/weed', 'server', '-dir=/data', '-ip=127.0.0.1', '-s3', '-s3.ip.bind=0.0.0.0'],
-      ...['-master.peers=none', '-master.telemetry=false', '-master.volumeSizeLimitMB=1024'],
-      ...['-volume.max=32', '-volume.preStopSeconds=0', '-volume.minFreeSpace=100MiB'],
-      ...['-s3.config=/config/s3.json', '-s3.port.iceberg=0', `-s3.port=${PORTS.http}`],
+      ...['/usr/bin/weed', 'filer', '-defaultStoreDir=/data', '-ip=127.0.0.1', '-master=127.0.0.1:9333.19333'],
+      ...['-s3', '-s3.ip.bind=0.0.0.0', '-s3.config=/config/s3.json', '-s3.port.iceberg=0', `-s3.port=${PORTS.http}`],
       ...[`-s3.port.https=${PORTS.https}`, '-s3.cert.file=/config/tls.crt', '-s3.key.file=/config/tls.key'],
     ],
-    // Without a request, the server gets almost no CPU time on a busy machine.
-    resources: { requests: { cpu: '100m' } },
+    resources: RESOURCES,
     readinessProbe: {
       httpGet: { path: '/healthz', port: PORTS.http },
       periodSeconds: 2,
