@@ -65,8 +65,8 @@ test('every TypeScript snippet of the documentation compiles', () => {
       noEmit: true,
       strict: true,
       skipLibCheck: true,
-      target: 'es2022',
-      module: 'node16',
+      target: 'es2025',
+      module: 'nodenext',
       types: ['jest', 'node'],
       paths: { 'cdk8s-stateful': [join(ROOT, 'src')] },
     };
