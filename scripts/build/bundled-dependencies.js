@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Keeps the source maps, type declarations and browser builds of the bundled dependencies out of the package.
+ * Keeps the source maps, TypeScript files and browser builds of the bundled dependencies out of the package.
  *
  * The field `files` of our package.json does not apply to these dependencies, but npm obeys an .npmignore in their
  * subfolders. Deleting the files instead would take the declarations from our own compiler.
@@ -8,7 +8,7 @@
 const { readFileSync, readdirSync, writeFileSync } = require('node:fs');
 const { join } = require('node:path');
 
-const UNUSED = ['*.map', '*.d.ts', '*.d.mts', 'browser/'];
+const UNUSED = ['*.map', '*.ts', '*.d.mts', 'browser/'];
 
 /**
  * The folders of the packages that npm packs with ours, including their own dependencies.

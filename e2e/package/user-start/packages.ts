@@ -2,7 +2,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { MINUTE, ROOT, expect, succeed } from './processes';
 
-/** Catches files that are packed by mistake. It leaves about 150 kB for the package to grow. */
+/** Catches files that are packed by mistake. */
 const LIMIT = 3_950_000;
 
 function packed(work: string, name: string): string {
