@@ -91,7 +91,7 @@ async function compareExamples(app: string, python: string): Promise<void> {
 async function runDocumentation(app: string, python: string): Promise<void> {
   const page = await succeed(
     app,
-    [python, '-c', "import importlib.metadata as m; print(m.metadata('cdk8s-stateful').get_payload())"],
+    [python, '-c', "import importlib.metadata as m; print(m.metadata('cdk8s-stateful')['Description'])"],
     MINUTE,
   );
   for (const [name, text] of Object.entries({

@@ -36,7 +36,9 @@ function userEnvironment(): NodeJS.ProcessEnv {
   const ours = /^(npm_(package|lifecycle|command|config_local_prefix)|INIT_CWD|TS_NODE_|CDK8S_|JSII_)/;
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name)));
   const bins = (env.PATH ?? '').split(path.delimiter).filter((dir) => !dir.startsWith(ROOT + path.sep));
-  return { ...env, PATH: bins.join(path.delimiter), CI: 'true', FORCE_COLOR: '0', ...USER_SETTINGS };
+  // Python takes any value of FORCE_COLOR for a yes.
+  const noColors = { FORCE_COLOR: '0', PYTHON_COLORS: '0' };
+  return { ...env, PATH: bins.join(path.delimiter), CI: 'true', ...noColors, ...USER_SETTINGS };
 }
 
 export function run(
