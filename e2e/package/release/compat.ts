@@ -30,6 +30,8 @@ const bin = (name: string) => join(ROOT, 'node_modules', '.bin', name);
 function compiled(release: string): string {
   const folder = join(WORK, release, 'package');
   extract(release, folder, 'src', 'package.json', 'tsconfig.json', 'README.md');
+  // The commands are no part of the API, and do not compile with our versions of commander and tar.
+  rmSync(join(folder, 'src', 'cli'), { recursive: true });
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
   const cache = cachedFolder('released-api', commitOf(release), (target) => {
     runTool(bin('jsii'), '--no-fix-peer-dependencies', folder);
