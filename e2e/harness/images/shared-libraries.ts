@@ -1,4 +1,4 @@
-import { spawnSync } from 'child_process';
+import { execFileSync, spawnSync } from 'child_process';
 
 /** The paths of a program's shared libraries and loader. Empty for a statically linked program. */
 export function sharedLibraries(program: string): string[] {
@@ -6,11 +6,14 @@ export function sharedLibraries(program: string): string[] {
   if (error) throw new Error(`ldd cannot be started: ${error.message}`);
   if (status !== 0 && /not a dynamic executable/.test(stderr)) return [];
   if (status !== 0) throw new Error(`ldd ${program}: ${stderr.trim()}`);
-  return librariesIn(stdout, program);
+  const loader = /^\s*(\/\S+) \(0x/m.exec(stdout)?.[1];
+  if (loader === undefined) return librariesIn(stdout, program);
+  // ldd also finds libraries through ld.so.cache, such as those of a newer GCC below /opt. An image has no such cache.
+  return librariesIn(execFileSync(loader, ['--inhibit-cache', '--list', program], { encoding: 'utf8' }), program);
 }
 
 /**
- * Extracts the library paths from the output of ldd.
+ * Extracts the library paths from the output of ldd or of the loader.
  *
  * @throws if a library is not found
  */
