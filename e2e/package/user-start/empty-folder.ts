@@ -3,8 +3,8 @@ import * as path from 'node:path';
 import { expectSet, install } from './apps';
 import { MINUTE, expect, offline, succeed } from './processes';
 
-/** Source maps, browser builds, the TypeScript of dependencies, and the declarations of the commands. */
-const UNUSED = /\.map$|\/browser\/|^node_modules\/.*\.ts$|^lib\/cli\/.*\.d\.ts$/;
+/** Source maps, browser builds, the TypeScript sources of dependencies, and the declarations of the commands. */
+const UNUSED = /\.map$|\/browser\/|^node_modules\/.*(?<!\.d)\.ts$|^lib\/cli\/.*\.d\.ts$/;
 /** An ES module in plain JavaScript, which needs no compiler and uses named imports. */
 const REDIS = `import { App, Chart, Size } from 'cdk8s';
 import { StatefulWorkload } from 'cdk8s-stateful';
