@@ -58,7 +58,8 @@ function writeProject(outdir: string, options: object): string {
     defaultReleaseBranch: 'main',
     cdk8sVersion: installedVersion('cdk8s'),
     projenVersion: installedVersion('projen'),
-    jsiiVersion: installedVersion('jsii'),
+    // projen asks for the same version of jsii-rosetta, whose patch releases have other numbers.
+    jsiiVersion: `~${installedVersion('jsii')}`,
     typescriptVersion: installedVersion('typescript'),
     minNodeVersion: '26.0.0',
     packageManager: javascript.NodePackageManager.NPM,
