@@ -103,7 +103,7 @@ const roundedColumns: Test = async (run, flavor) => {
   match(await copy.askSource('dump', copy.restoreFile), warning);
   await copy.start();
   strictEqual(await copy.asRoot('SELECT * FROM maps.places'), '52.52\t52.520008\t52.520008');
-  match(await copy.runContainer('backup.sh', { BACKUP_FILE: join(copy.folder, 'backup') }), warning);
+  match(await copy.runContainer('backup.sh', { BACKUP_FILE: join(copy.folder, 'backup.sql') }), warning);
 };
 
 const federatedTables: Test = async (run, flavor) => {
