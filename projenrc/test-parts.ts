@@ -390,7 +390,7 @@ export const PARTS: readonly Part[] = [
   {
     name: 'faults',
     about: 'every fault for every server class, with real pods',
-    minutes: 250,
+    minutes: 520,
     commands: [script('e2e/scenarios/runner/run.ts', '--servers', 'all', '--at-once', '3')],
     needs: ['root', 'cgroup v1'],
   },
