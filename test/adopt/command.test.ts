@@ -1,10 +1,11 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'fs';
+import { existsSync, linkSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import * as cdk8s from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { transformSync } from 'esbuild';
 import * as fc from 'fast-check';
+import { listSync } from 'tar';
 import { adopted, objectsIn } from '../../e2e/workload/adopt/adopted';
 import { RELEASE } from '../../e2e/workload/adopt/release';
 import * as library from '../../src';
@@ -337,6 +338,20 @@ test('the generated app gets a copy of the tarball that the library was installe
   writeFileSync(join(root, 'lib', 'index.js'), '');
   expect(provideTarball(ours, 'file:tiny-0.0.0.tgz', packed, root)).toBe('; commit that file with the app');
   expect(readdirSync(packed)).toEqual(['tiny-0.0.0.tgz']);
+}, 120_000);
+
+test('a newly packed tarball has no hard links, which npm would skip, even if the installed library has them', () => {
+  const ours = { name: 'tiny', version: '0.0.0', peerDependencies: {} };
+  const [app, root] = ['app', 'root'].map((name) => mkdtempSync(join(folder, name)));
+  writeFileSync(join(root, 'package.json'), JSON.stringify(ours));
+  mkdirSync(join(root, 'lib'));
+  writeFileSync(join(root, 'lib', 'index.js'), 'exports.equal = true;\n');
+  linkSync(join(root, 'lib', 'index.js'), join(root, 'lib', 'other.js'));
+
+  provideTarball(ours, 'file:tiny-0.0.0.tgz', app, root);
+  const types: string[] = [];
+  listSync({ file: join(app, 'tiny-0.0.0.tgz'), onReadEntry: ({ type }) => types.push(type) });
+  expect(types).toEqual(['File', 'File', 'File']);
 }, 120_000);
 
 test.each<[string, Change]>([

@@ -1,5 +1,5 @@
 import { spawnSync } from 'child_process';
-import { copyFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'fs';
+import { copyFileSync, cpSync, existsSync, mkdtempSync, rmSync, statSync } from 'fs';
 import { tmpdir } from 'os';
 import { join, resolve } from 'path';
 import { ROOT } from './installed-from';
@@ -37,16 +37,14 @@ function pack(root: string, folder: string): void {
   if (!existsSync(join(root, 'lib', 'index.js'))) return;
   const isClone = existsSync(join(root, 'src'));
   if (isClone) runNpmPack(root, folder);
-  else packWithoutScripts(root, folder);
+  else packCopy(root, folder);
 }
 
-/** npm 10 runs `prepare` despite --ignore-scripts, and an installed package lacks the file that this script runs. */
-function packWithoutScripts(root: string, folder: string): void {
+/** pnpm installs equal files as hard links. npm packs them as links, and then skips those when it installs the tarball. */
+function packCopy(root: string, folder: string): void {
   const copy = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
   try {
     cpSync(root, copy, { recursive: true, dereference: true });
-    const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-    writeFileSync(join(copy, 'package.json'), JSON.stringify({ ...manifest, scripts: undefined }, undefined, 2));
     runNpmPack(copy, folder);
   } finally {
     rmSync(copy, { recursive: true, force: true });
