@@ -1,4 +1,5 @@
 import { github } from 'projen';
+import { setUpNode } from './set-up-node';
 import { Need, Part } from './test-parts';
 
 /** GitHub's runners have cgroup v2 only, and can fetch only the public part of the corpus. */
@@ -37,7 +38,7 @@ export function jobOfParts(all: readonly Part[], nodeVersion: string, timeoutMin
     steps: [
       // `compat` compiles the released commits.
       github.WorkflowSteps.checkout({ with: { fetchDepth: 0 } }),
-      { uses: 'actions/setup-node@v7.2.0', with: { 'node-version': nodeVersion } },
+      setUpNode(nodeVersion),
       { uses: 'actions/setup-go@v7.0.0', with: { 'go-version': '1.27', 'cache': false } },
       { uses: 'mamba-org/setup-micromamba@v2', with: { 'init-shell': 'none' } },
       { run: 'npm ci' },

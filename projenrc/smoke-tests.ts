@@ -1,5 +1,6 @@
 import { github } from 'projen';
 import { SERVER_CLASSES } from './server-classes';
+import { setUpNode } from './set-up-node';
 
 const KUBECONFIG = '${{ runner.temp }}/kubeconfig';
 const LOGS = '${{ runner.temp }}/smoke-logs';
@@ -40,7 +41,7 @@ export function addSmokeTests(gitHub: github.GitHub, nodeVersion: string): githu
     strategy: { failFast: false, matrix: { domain: { class: [...SERVER_CLASSES] } } },
     steps: [
       github.WorkflowSteps.checkout(),
-      { uses: 'actions/setup-node@v7.2.0', with: { 'node-version': nodeVersion } },
+      setUpNode(nodeVersion),
       { run: 'npm ci' },
       {
         uses: 'helm/kind-action@v1.14.0',

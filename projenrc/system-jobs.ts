@@ -1,4 +1,5 @@
 import { github } from 'projen';
+import { setUpNode } from './set-up-node';
 
 /** Follows the README on a runner of another system than Linux. */
 export function jobOnSystem(runner: string, nodeVersion: string, inClone: readonly string[]): github.workflows.Job {
@@ -17,7 +18,7 @@ export function jobOnSystem(runner: string, nodeVersion: string, inClone: readon
     // Each command is a step, because PowerShell continues after a program has failed.
     steps: [
       github.WorkflowSteps.checkout(),
-      { uses: 'actions/setup-node@v7.2.0', with: { 'node-version': nodeVersion } },
+      setUpNode(nodeVersion),
       ...['npm ci', ...inClone, ...createApp].map((run) => ({ run })),
       ...inApp.map((run) => ({ run, workingDirectory: '../my-app' })),
     ],
