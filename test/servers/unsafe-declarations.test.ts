@@ -53,6 +53,13 @@ describe.each<[string, string, Declaration]>([
   ['an etcd with an open peer port', 'server-peer-port-open', ['Etcd', {}]],
   ['a Postgres tag that moves by itself', 'server-image-distribution', ['Postgres', { version: '17' }]],
   ['such a tag in image', 'server-image-distribution', ['Postgres', { version: '17', image: 'postgres:17' }]],
+  ...['mirror.gcr.io/library/postgres', 'public.ecr.aws/docker/library/postgres:17'].map(
+    (image): [string, string, Declaration] => [
+      `such a tag in the mirror ${image}`,
+      'server-image-distribution',
+      ['Postgres', { version: '17', image }],
+    ],
+  ),
   [
     'a backup of TimescaleDB',
     'server-image-limited',
@@ -146,6 +153,13 @@ describe('a Postgres tag without a distribution', () => {
   ])('is only a warning if it %s', (_, props) => {
     expect(severitiesOf('server-image-distribution', 'Postgres', props)).toEqual(['warning']);
   });
+
+  test.each(['example.com/postgres:17', 'example.com/team/postgres:17'])(
+    'is no finding in %s, which may be a build of the user',
+    (image) => {
+      expect(severitiesOf('server-image-distribution', 'Postgres', { version: '17', image })).toEqual([]);
+    },
+  );
 
   test('is only a warning if the platform pins it', () => {
     const chart = new Chart(Testing.app(), 'chart', { namespace: 'prod' });

@@ -51,7 +51,7 @@ export function* imageWarnings(
     image === undefined ? undefined : (mismatchOf(image, version, software) ?? otherVendor(image, software));
   if (mismatch) yield warning(IMAGE_MISMATCH, { field: 'image', ...mismatch });
   // A digest alone does not show the tag.
-  const isOfficial = image === undefined || (softwareOf(image)?.original && (tag !== '' || digest === ''));
+  const isOfficial = image === undefined || (isCopy(image) && (tag !== '' || digest === ''));
   if (!isOfficial || mismatch) return;
   yield* distributionProblems({ field: tag === '' ? 'version' : 'image', tag: tag || version, isPinned }, software);
 }
