@@ -140,7 +140,34 @@ describe('the peer port of etcd', () => {
 
   test('gets advice about the clients, about a running cluster, and about a policy outside the app', () => {
     expect(() => Testing.synth(declare('Etcd', {}).chart)).toThrow(
-      /must list every client.*cannot be turned on in place.*a policy outside this app/,
+      /clientPorts: \['client'\] }\), whose clients must list every client.*cannot be turned on in place.*a policy outside this app/,
+    );
+  });
+
+  const everyone = (chart: Chart) => [kplus.Namespaces.all(chart, 'all')];
+
+  test('stays closed to the listed clients if the user follows that advice', () => {
+    const { chart } = declare('Etcd', {}, ({ workload }, scope) =>
+      workload.addNetworkPolicy({ clients: everyone(scope), clientPorts: ['client'] }),
+    );
+    const { spec } = Testing.synth(chart).find(({ kind }) => kind === 'NetworkPolicy');
+    expect(spec.ingress.slice(1)).toEqual([
+      { from: [{ namespaceSelector: {}, podSelector: {} }], ports: [{ port: 2379, protocol: 'TCP' }] },
+    ]);
+  });
+
+  test.each<[string, Afterwards]>([
+    ['db', ({ workload }, chart) => workload.addNetworkPolicy({ clients: everyone(chart) })],
+    [
+      'db-members',
+      (server, chart) => {
+        server.restrictNetwork({ clients: everyone(chart) });
+        server.workload.addNetworkPolicy();
+      },
+    ],
+  ])('gets advice to narrow the policy %s if that one opens it', (name, afterwards) => {
+    expect(() => Testing.synth(declare('Etcd', {}, afterwards).chart)).toThrow(
+      `remove the rule that opens this port to every pod from the NetworkPolicy ${name}, and instead call`,
     );
   });
 });

@@ -43,14 +43,22 @@ interface PodWithPorts {
 
 /** Whether every pod of the cluster can reach a port of a pod that these policies select. */
 export function admitsEveryPod(pod: PodWithPorts, selecting: readonly Json[], port: Listening): boolean {
-  const policies = selecting.filter(({ spec }) => restricts(map(spec), 'ingress'));
+  return !selecting.some(restrictsIngress) || admittingEveryPod(pod, selecting, port).length > 0;
+}
+
+/** The policies with a rule that opens a port of the pod to every pod of the cluster. */
+export function admittingEveryPod(pod: PodWithPorts, selecting: readonly Json[], port: Listening): Json[] {
   const selectsAll = ({ matchLabels, matchExpressions }: Json) =>
     Object.keys(map(matchLabels)).length === 0 && list(matchExpressions).length === 0;
   const isEveryPod = ({ namespaceSelector, podSelector }: Json) =>
     Boolean(namespaceSelector) && selectsAll(map(namespaceSelector)) && selectsAll(map(podSelector));
   const isForEveryPod = ({ from }: Json) => list(from).length === 0 || list(from).map(map).some(isEveryPod);
   const isOpen = (rule: Json) => opens(rule, pod, port) && isForEveryPod(rule);
-  return policies.length === 0 || rulesOf(policies, 'ingress').some(isOpen);
+  return selecting.filter((policy) => restrictsIngress(policy) && rulesOf([policy], 'ingress').some(isOpen));
+}
+
+function restrictsIngress({ spec }: Json): boolean {
+  return restricts(map(spec), 'ingress');
 }
 
 /** Whether the policies allow traffic between all pods of a StatefulSet, on `port` or, if it is omitted, on any port. */
