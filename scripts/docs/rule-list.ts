@@ -190,6 +190,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'a password that is declared in the app can be used in the URL of a client',
   ],
+  ['server-client-shared', 'error', true, 'a container with the password belongs only to the clients of `connect()`'],
   [
     'server-copy-database',
     'error',

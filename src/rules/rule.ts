@@ -247,6 +247,7 @@ export const CLIENT_ADMINISTRATOR = 'server-client-administrator';
 export const CLIENT_VARIABLE = 'server-client-variable';
 export const CLIENT_PASSWORD = 'server-client-password';
 export const CLIENT_PULL_SECRET = 'server-client-pull-secret';
+export const CLIENT_SHARED = 'server-client-shared';
 export const DISRUPTION_TWICE = 'server-disruption-twice';
 export const TOKEN_UNUSABLE = 'server-token-unusable';
 export const COPY_DATABASE = 'server-copy-database';
@@ -304,6 +305,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   CLIENT_VARIABLE,
   CLIENT_PASSWORD,
   CLIENT_PULL_SECRET,
+  CLIENT_SHARED,
   DISRUPTION_TWICE,
   TOKEN_UNUSABLE,
   DEFAULTS_POLICY,

@@ -1,7 +1,7 @@
 import { Chart, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { declaredPostgres } from './every-class';
-import { Tls } from '../../src';
+import { type ServerName, constructedServer, declaredPostgres } from './every-class';
+import { Credentials, Tls } from '../../src';
 
 const OWN = ['TZ'];
 const LOGIN = ['TZ', 'PGHOST', 'PGREADHOST', 'PGPORT', 'PGDATABASE', 'PGUSER', 'PGPASSWORD'];
@@ -82,4 +82,63 @@ test('connect() mounts the CA certificate only in the client, even if another co
     [{ name: 'db-ca', mountPath: '/etc/db-ca', readOnly: true }],
     undefined,
   ]);
+});
+
+describe('connect() with a container that another workload has too', () => {
+  function shared() {
+    const { app, chart } = declare();
+    const container = new kplus.Container({ name: 'app', image: 'app:1' });
+    const attached = <T extends kplus.AbstractPod>(workload: T): T => {
+      workload.attachContainer(container);
+      return workload;
+    };
+    return { app, chart, attached, api: attached(new kplus.Deployment(chart, 'api')) };
+  }
+
+  test.each<ServerName>(['Postgres', 'MySql', 'MariaDb', 'Redis', 'Valkey', 'Kafka', 'Nats', 'ZooKeeper'])(
+    'fails the synth of %s, and names the workload that would get the password',
+    (name) => {
+      const { app, chart, attached, api } = shared();
+      constructedServer(chart, name, {}).connect(api);
+      attached(new kplus.Job(chart, 'report'));
+      expect(() => app.synthYaml()).toThrow(
+        'container app also belongs to prod/report, whose pods would get the password too',
+      );
+    },
+  );
+
+  test('fails the synth for the login of an added database, if the other workload is in another chart', () => {
+    const { app, chart, attached, api } = shared();
+    attached(new kplus.Deployment(new Chart(app, 'staging'), 'web'));
+    const credentials = Credentials.fromSecretName('shop');
+    declaredPostgres(chart).addDatabase('shop', { credentials }).connect(api);
+    expect(() => app.synthYaml()).toThrow('container app also belongs to staging/web,');
+  });
+
+  test("fails the synth if the containers option has only another workload's container", () => {
+    const { app, chart, deployment } = declare();
+    declaredPostgres(chart).connect(deployment('api'), { containers: deployment('web').containers });
+    expect(() => app.synthYaml()).toThrow('container main also belongs to prod/web,');
+  });
+
+  test('passes once the other workload is connected too', () => {
+    const { app, chart, attached, api } = shared();
+    const db = declaredPostgres(chart);
+    for (const client of [api, attached(new kplus.Deployment(chart, 'worker'))]) db.connect(client);
+    expect(app.synthYaml().match(/name: PGREADHOST/g)).toHaveLength(2);
+  });
+
+  test('passes once the error is acknowledged', () => {
+    const { app, chart, attached, api } = shared();
+    attached(new kplus.Deployment(chart, 'worker'));
+    declaredPostgres(chart, { workload: { acknowledge: { 'server-client-shared': 'a test' } } }).connect(api);
+    expect(app.synthYaml().match(/name: PGREADHOST/g)).toHaveLength(2);
+  });
+
+  test('passes if the container gets no password', () => {
+    const { app, chart, attached, api } = shared();
+    attached(new kplus.Deployment(chart, 'worker'));
+    declaredPostgres(chart).connect(api, { variables: { host: 'DB_HOST' } });
+    expect(app.synthYaml().match(/name: DB_HOST/g)).toHaveLength(2);
+  });
 });

@@ -34,6 +34,8 @@ export interface Client {
 
 export interface ClientContainer {
   readonly name: string;
+  /** The container of cdk8s-plus, which other workloads may have too. Undefined for a container of an `ApiObject`. */
+  readonly instance?: kplus.Container;
   /** The container's current environment variables. */
   variables(): Readonly<Record<string, VariableValue>>;
   /** The command and the arguments. */

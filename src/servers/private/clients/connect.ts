@@ -7,6 +7,7 @@ import { administratorCheck, pullSecretCheck, referenceCheck, urlPasswordCheck }
 import { type LoginFacts, caMountOf, loginFacts } from './login-facts';
 import { objectClient } from './object-client';
 import { isPlusWorkload, plusClient } from './plus-client';
+import { sharedContainerChecks } from './shared-containers';
 import { shortHostProblems, suitsShortHosts, withShortHosts } from './short-host';
 import { copyInput } from '../../../io/copy-input';
 import type { ConnectOptions } from '../../server-props';
@@ -41,6 +42,8 @@ export function connectClient(set: ServerSet, access: Access, given: any, option
     addPasswordCheck(set, client, inUrl);
     set.workload._internals.checkAtSynth(urlPasswordCheck(client, inUrl, field), pullSecretCheck(set, client, field));
   }
+  const givesPassword = Object.values(variables.values).some(({ valueFrom }) => valueFrom !== undefined);
+  if (givesPassword) set.workload._internals.checkAtSynth(...sharedContainerChecks(access, client, field));
   set.workload._internals.checkAtSynth(
     administratorCheck({ set, access }, field),
     referenceCheck(login, facts, options, client, field),

@@ -58,6 +58,7 @@ function pullSecretsOf(pod: kplus.AbstractPod): string[] | undefined {
 function containerOf(set: ServerSet, pod: kplus.AbstractPod, container: kplus.Container): ClientContainer {
   return {
     name: container.name,
+    instance: container,
     variables: () => container.env.variables,
     commandLine: () => [...(container.command ?? []), ...(container.args ?? [])],
     addVariables: (added) => addVariables(container, added),
