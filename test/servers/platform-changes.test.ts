@@ -10,6 +10,7 @@ import {
   type PlatformDefaultsOptions,
   Postgres,
   Redis,
+  RestoreSource,
 } from '../../src';
 
 interface Shop {
@@ -17,13 +18,25 @@ interface Shop {
   readonly secret?: string;
   readonly image?: string;
   readonly connection?: object;
+  readonly restoreFrom?: RestoreSource;
 }
 
-function shop({ defaults = {}, secret = 'db', image = 'example.com/shop:1', connection }: Shop = {}): any[] {
+function shop({
+  defaults = {},
+  secret = 'db',
+  image = 'example.com/shop:1',
+  connection,
+  restoreFrom,
+}: Shop = {}): any[] {
   return rendered((chart) => {
     PlatformDefaults.of(chart).add(defaults);
     const credentials = Credentials.fromSecretName(secret);
-    const db = new Postgres(chart, 'db', { version: '17.11-trixie', storage: Size.gibibytes(1), credentials });
+    const db = new Postgres(chart, 'db', {
+      version: '17.11-trixie',
+      storage: Size.gibibytes(1),
+      credentials,
+      restoreFrom,
+    });
     const app = new kplus.Deployment(chart, 'shop', { metadata: { name: 'shop' }, containers: [{ image }] });
     db.connect(app, connection ?? { url: 'DATABASE_URL' });
   }).objects;
@@ -40,6 +53,11 @@ describe('the report of diff for a client of a server', () => {
     ['it no longer gets a URL', { connection: {} }],
   ])('names the client if %s', (_, changed) => {
     expect(compare(shop(), shop(changed)).notices).toContain(NOTE);
+  });
+
+  test('does not take the pod of restoreFrom for a client', () => {
+    const restoreFrom = RestoreSource.fromClaim('old');
+    expect(compare(shop({ restoreFrom }), shop({ restoreFrom, secret: 'other' })).notices).toContain(NOTE);
   });
 
   test('does not name the client if only its own image changes', () => {

@@ -2,8 +2,10 @@
 import { isSame } from './differences';
 import type { Renderings } from './renderings';
 import type { Sets } from './sets';
+import { restoreName } from '../../model/identity/backups';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
 import { referencesIn } from '../../model/objects/containers/config-sources';
+import { namespaceOf } from '../../model/objects/object-set';
 import { SetView } from '../../model/objects/set-view';
 import { type Json, list, text } from '../../model/values/json';
 
@@ -19,18 +21,26 @@ type ServerObjects = ReadonlySet<string>;
 export function changedClients({ objectChanges, before, after }: Renderings): Json[] {
   const changed = objectChanges.filter(({ old, next }) => old !== undefined && next?.kind === 'Deployment');
   if (changed.length === 0) return [];
-  const ofServers = new Set([before, after].flatMap(serverObjectsIn));
+  const servers = [before, after].flatMap(serversIn);
+  const ofServers = new Set(servers.flatMap(objectsOf));
+  // The pod of `restoreFrom` uses the server's Secrets, but is no client.
+  const helpers = new Set(servers.map(({ namespace, name }) => `${namespace}/${restoreName(name)}`));
+  const isClient = (deployment: Json) => !helpers.has(`${namespaceOf(deployment)}/${deployment.metadata?.name}`);
   const partsOf = (stored: Json) => connectedParts(new SetView(stored, after.all), ofServers);
-  return changed.filter((each) => !isSame(partsOf(each.oldStored), partsOf(each.newStored))).map(({ next }) => next);
+  return changed
+    .filter(({ next, oldStored, newStored }) => isClient(next) && !isSame(partsOf(oldStored), partsOf(newStored)))
+    .map(({ next }) => next);
 }
 
-function serverObjectsIn({ all }: Sets): string[] {
-  return all.sets
-    .filter(({ annotations }) => CLASS_ANNOTATION in annotations)
-    .flatMap((set) => [
-      ...set.services.map(({ metadata }) => `Service ${metadata?.name}`),
-      ...[...set.volumes, ...variablesIn(set).map((variable) => variable?.valueFrom)].flatMap(secretsIn),
-    ]);
+function serversIn({ all }: Sets): SetView[] {
+  return all.sets.filter(({ annotations }) => CLASS_ANNOTATION in annotations);
+}
+
+function objectsOf(server: SetView): string[] {
+  return [
+    ...server.services.map(({ metadata }) => `Service ${metadata?.name}`),
+    ...[...server.volumes, ...variablesIn(server).map((variable) => variable?.valueFrom)].flatMap(secretsIn),
+  ];
 }
 
 function connectedParts(pods: SetView, ofServers: ServerObjects): Json[] {
