@@ -152,8 +152,8 @@ export interface BackupOptions extends HelperPodOptions {
   /**
    * Number of backups to keep in the bucket and on the PVC. Must be an integer of at least 1.
    *
-   * Older backups are deleted after a new backup succeeds. An old backup is kept as long as every newer backup is less
-   * than half its size, because that can mean that data was lost.
+   * Older backups are deleted after a new one has been stored, except those that may have data that the newer ones
+   * lack. See docs/reference/backups-and-restores.md#older-backups-that-are-kept.
    *
    * @default 7
    */
