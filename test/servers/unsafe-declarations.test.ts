@@ -188,6 +188,11 @@ describe('a Postgres tag without a distribution', () => {
     },
   );
 
+  test.each(['latest', 'trixie', 'prod'])('is no finding in a mirror with the tag %s, which has no version', (tag) => {
+    const image = `mirror.gcr.io/library/postgres:${tag}`;
+    expect(severitiesOf('server-image-distribution', 'Postgres', { version: '17-trixie', image })).toEqual([]);
+  });
+
   test('is only a warning if the platform pins it', () => {
     const chart = new Chart(Testing.app(), 'chart', { namespace: 'prod' });
     PlatformDefaults.of(chart).add({ imageDigests: { 'docker.io/library/postgres:17': DIGEST } });

@@ -94,8 +94,8 @@ function* distributionProblems(
   { field, tag, isPinned }: ChosenTag,
   { serverClass: { versions } }: ServerDefinition['software'],
 ): Iterable<DeclarationProblem> {
-  if (versions.suffix === undefined || tag.includes('-')) return;
-  const numbers = versionOf(tag)!;
+  const numbers = versionOf(tag);
+  if (versions.suffix === undefined || numbers === undefined || tag.includes('-')) return;
   const problem = {
     field,
     message: `the tag ${tag} names no distribution, so an update can bring a new Debian release, which may sort text differently and invalidate text indexes`,
