@@ -167,7 +167,7 @@ describe('the peer port of etcd', () => {
     ],
   ])('gets advice to narrow the policy %s if that one opens it', (name, afterwards) => {
     expect(() => Testing.synth(declare('Etcd', {}, afterwards).chart)).toThrow(
-      `remove the rule that opens this port to every pod from the NetworkPolicy ${name}, and instead call`,
+      `the NetworkPolicy ${name} admits every pod to the port, so remove that rule, or those clients from addNetworkPolicy() or restrictNetwork(); then call`,
     );
   });
 });

@@ -34,7 +34,7 @@ export function peerPortCheck({ scope, workload, tlsSecret, password }: ServerSe
 /** @param opening the names of the policies that open the port. Policies add up, so a further one would not close it. */
 function adviceFor(opening: readonly string[]): string {
   if (opening.length > 0) {
-    return `remove the rule that opens this port to every pod from the NetworkPolicy ${opening.join(' and ')}, and instead ${ADD_POLICY}; ${SET_TLS}`;
+    return `the NetworkPolicy ${opening.join(' and ')} admits every pod to the port, so remove that rule, or those clients from addNetworkPolicy() or restrictNetwork(); then ${ADD_POLICY}; ${SET_TLS}`;
   }
   return `${ADD_POLICY}; ${SET_TLS}; if a policy outside this app closes the port, name that policy as the reason when you accept this`;
 }
