@@ -128,6 +128,28 @@ describe('connect() with a container that another workload has too', () => {
     expect(app.synthYaml().match(/name: PGREADHOST/g)).toHaveLength(2);
   });
 
+  test('mounts the CA certificate once in each container of both workloads, if both are connected', () => {
+    const { chart, attached, api } = shared();
+    const worker = attached(new kplus.Deployment(chart, 'worker', { containers: [{ name: 'own', image: 'own:1' }] }));
+    const db = declaredPostgres(chart, { tls: Tls.fromSecretName('certificate') });
+    for (const client of [api, worker]) db.connect(client);
+    const pods = Testing.synth(chart)
+      .filter(({ kind }) => kind === 'Deployment')
+      .map(({ spec }) => spec.template.spec);
+    const mounts = [{ name: 'db-ca', mountPath: '/etc/db-ca', readOnly: true }];
+    expect(pods).toMatchObject([
+      { volumes: [{ name: 'db-ca' }], containers: [{ volumeMounts: mounts }] },
+      { volumes: [{ name: 'db-ca' }], containers: [{ volumeMounts: mounts }, { volumeMounts: mounts }] },
+    ]);
+  });
+
+  test('passes once the containers option leaves that container out', () => {
+    const { app, chart, attached, api } = shared();
+    attached(new kplus.Deployment(chart, 'worker'));
+    declaredPostgres(chart).connect(api, { containers: [api.addContainer({ name: 'own', image: 'own:1' })] });
+    expect(app.synthYaml().match(/name: PGREADHOST/g)).toHaveLength(1);
+  });
+
   test('passes once the error is acknowledged', () => {
     const { app, chart, attached, api } = shared();
     attached(new kplus.Deployment(chart, 'worker'));

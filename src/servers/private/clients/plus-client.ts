@@ -63,13 +63,20 @@ function containerOf(set: ServerSet, pod: kplus.AbstractPod, container: kplus.Co
     commandLine: () => [...(container.command ?? []), ...(container.args ?? [])],
     addVariables: (added) => addVariables(container, added),
     mountCa: ({ name, path, secret }) => {
-      const existing = pod.node.tryFindChild(`Volume-${name}`) as kplus.Volume | undefined;
-      const volume = existing ?? set.caVolume(pod, name, secret);
+      const volume = existingCaVolume(pod, name) ?? set.caVolume(pod, name, secret);
       if (container.mounts.some((mount) => mount.volume === volume)) return;
       Object.assign(container, { mounts: [...container.mounts] });
       container.mount(path, volume, { readOnly: true });
     },
   };
+}
+
+/** A container that the pod shares with another client already mounts the volume of that client. */
+function existingCaVolume(pod: kplus.AbstractPod, name: string): kplus.Volume | undefined {
+  const id = `Volume-${name}`;
+  const mounts = [...pod.containers, ...pod.initContainers].flatMap((container) => container.mounts);
+  const mounted = mounts.find(({ volume }) => volume.name === name && volume.node.id === id)?.volume;
+  return mounted ?? (pod.node.tryFindChild(id) as kplus.Volume | undefined);
 }
 
 /** The user's own variables keep their order. */

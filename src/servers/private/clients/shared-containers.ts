@@ -40,7 +40,9 @@ function otherWorkloadsCheck(container: kplus.Container, clients: ReadonlySet<IC
       acceptableError(CLIENT_SHARED, {
         field,
         message: `container ${container.name} also belongs to ${others}, whose pods would get the password too`,
-        fix: 'create a container for each workload with addContainer(); if those pods need the password, call connect() for them too',
+        fix:
+          'if this container needs no password, list only the others in the containers option; ' +
+          'otherwise give each workload its own container with addContainer(), or call connect() for each of them',
       }),
     ];
   };
