@@ -1,12 +1,11 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
-import { condaPackages } from '../../harness/build/conda-packages';
+import { windowsNode } from './windows-node';
 import { debianRoot } from '../../harness/build/debian-root';
 import { MINUTE, Outcome, expect, run, succeed } from '../user-start/processes';
 
 /** Debian 13 has Wine 10. */
 const WINE = { name: 'wine', commands: ['install_packages wine wine64'] };
-const NODE = ['nodejs=22.22.2', '--platform=win-64'];
 
 /** Mounts the work folder at /mnt and Node at /opt, and runs a line of shell in the root file system of Wine. */
 const ENTER = `root=$1 work=$2 node=$3; shift 3
@@ -35,7 +34,7 @@ const VARIABLES = [
 /** The cmd.exe of Wine with Windows' Node. It has no network, and sees only the work folder of this machine. */
 export class Wine {
   public static async start(work: string): Promise<Wine> {
-    const wine = new Wine(work, debianRoot(WINE), condaPackages(...NODE));
+    const wine = new Wine(work, debianRoot(WINE), windowsNode());
     const { code, output } = await wine.inside(work, 'wineboot --init && wineserver --wait');
     expect(code === 0, 'Wine does not start', output);
     return wine;
