@@ -84,6 +84,9 @@ export abstract class StatefulServer extends Construct implements IStatefulServe
    * If the server has a NetworkPolicy, the client is added to it. You can call `workload.addNetworkPolicy()` before or
    * after this method. This method does not create a NetworkPolicy.
    *
+   * Give each client its own containers. If `attachContainer()` puts a connected container into a second workload, that
+   * one gets the password too, which the synth can notice only within one app.
+   *
    * @param client a workload from any version of cdk8s-plus, or an `ApiObject` with a pod template, such as a
    * `KubeDeployment`; its containers must already be added
    * @param options the names of the environment variables, and the containers that get them
