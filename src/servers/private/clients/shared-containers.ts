@@ -16,12 +16,13 @@ const connected = new WeakMap<Access, Map<kplus.Container, Set<IConstruct>>>();
 
 /** Records a client. Returns a check for each container that is new to this login, so that none is judged twice. */
 export function sharedContainerChecks(access: Access, { construct, containers }: Client, field: string): SynthCheck[] {
-  const clientsByContainer = connected.getOrInsert(access, new Map());
+  if (!connected.has(access)) connected.set(access, new Map());
+  const clientsByContainer = connected.get(access)!;
   const checks: SynthCheck[] = [];
   for (const container of containers.flatMap(({ instance }) => instance ?? [])) {
-    const isNew = !clientsByContainer.has(container);
-    const clients = clientsByContainer.getOrInsert(container, new Set()).add(construct);
-    if (isNew) checks.push(otherWorkloadsCheck(container, clients, field));
+    const clients = clientsByContainer.get(container) ?? new Set();
+    if (clients.size === 0) checks.push(otherWorkloadsCheck(container, clients, field));
+    clientsByContainer.set(container, clients.add(construct));
   }
   return checks;
 }
