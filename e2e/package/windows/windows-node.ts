@@ -12,7 +12,8 @@ export function windowsNode(): string {
     // Without --force, npm refuses a package for another system.
     const options = ['--force', '--ignore-scripts', '--no-bin-links', '--no-audit'];
     runTool('npm', 'install', '--prefix', folder, ...options, ...PACKAGES);
-    for (const command of COMMANDS)
+    for (const command of COMMANDS) {
       copyFileSync(join(folder, 'node_modules', command), join(folder, basename(command)));
+    }
   });
 }

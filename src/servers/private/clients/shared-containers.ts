@@ -52,8 +52,9 @@ function otherWorkloadsCheck(container: kplus.Container, clients: ReadonlySet<IC
 function workloadsByContainer({ rendered }: AppView): Map<kplus.Container, IConstruct[]> {
   const workloads = new Map<kplus.Container, IConstruct[]>();
   for (const workload of rendered.root.node.findAll().filter(isPlusWorkload)) {
-    for (const container of [...workload.containers, ...workload.initContainers])
+    for (const container of [...workload.containers, ...workload.initContainers]) {
       append(workloads, container, workload);
+    }
   }
   return workloads;
 }
