@@ -1,5 +1,6 @@
 import { Chart, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { Construct } from 'constructs';
 import { type ServerName, constructedServer, declaredPostgres } from './every-class';
 import { Credentials, Tls } from '../../src';
 
@@ -155,6 +156,16 @@ describe('connect() with a container that another workload has too', () => {
     attached(new kplus.Deployment(chart, 'worker'));
     declaredPostgres(chart, { workload: { acknowledge: { 'server-client-shared': 'a test' } } }).connect(api);
     expect(app.synthYaml().match(/name: PGREADHOST/g)).toHaveLength(2);
+  });
+
+  test.each<[string, (api: kplus.Deployment) => object]>([
+    ['a method addInitContainer()', () => ({})],
+    ['the containers of the client', ({ containers, initContainers }) => ({ containers, initContainers })],
+  ])('does not take a wrapper construct with %s for another workload', (_, membersOf) => {
+    const { app, chart, api } = shared();
+    Object.assign(new Construct(chart, 'wrapper'), { addInitContainer: api.addInitContainer }, membersOf(api));
+    declaredPostgres(chart).connect(api);
+    expect(app.synthYaml().match(/name: PGREADHOST/g)).toHaveLength(1);
   });
 
   test('passes if the container gets no password', () => {

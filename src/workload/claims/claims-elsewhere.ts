@@ -3,6 +3,7 @@ import type { ClaimTemplate } from './claim-template';
 import { claimPrefix } from '../../model/identity/names';
 import { isWorkload } from '../identity/checked-workload';
 import { type CheckedConstruct } from '../stages/checked-construct';
+import { plusWorkloadsIn } from '../stages/plus-workloads';
 import { DeclarationProblem } from '../stages/problem';
 
 type Pod = Pick<kplus.AbstractPod, 'node' | 'name' | 'containers' | 'initContainers'>;
@@ -17,9 +18,7 @@ export function claimsElsewhere(owner: CheckedConstruct & Pod, claims: readonly 
   // Search the whole app only if the templates were mounted more often than this workload accounts for.
   if (claims.reduce((sum, claim) => sum + claim._mountCount, 0) <= own) return [];
   const { path, root } = owner.node;
-  const pods = root.node
-    .findAll()
-    .filter((one) => 'containers' in one && 'initContainers' in one && !isWorkload(one)) as unknown as Pod[];
+  const pods = plusWorkloadsIn(root).filter((one) => !isWorkload(one));
   return pods.flatMap((pod) =>
     volumes.flatMap((volume) =>
       containersMounting(pod, volume)

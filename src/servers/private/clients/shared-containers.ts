@@ -2,11 +2,11 @@
 import type * as kplus from 'cdk8s-plus-28';
 import type { IConstruct } from 'constructs';
 import type { Client } from './client';
-import { isPlusWorkload } from './plus-client';
 import { append } from '../../../model/values/collections';
 import { upToThree } from '../../../model/values/up-to-three';
 import { CLIENT_SHARED } from '../../../rules/rule';
 import type { AppView } from '../../../workload/stages/app-view';
+import { plusWorkloadsIn } from '../../../workload/stages/plus-workloads';
 import type { SynthCheck } from '../../../workload/stages/problem';
 import type { Access } from '../definition';
 import { acceptableError } from '../validation/warning';
@@ -51,7 +51,7 @@ function otherWorkloadsCheck(container: kplus.Container, clients: ReadonlySet<IC
 
 function workloadsByContainer({ rendered }: AppView): Map<kplus.Container, IConstruct[]> {
   const workloads = new Map<kplus.Container, IConstruct[]>();
-  for (const workload of rendered.root.node.findAll().filter(isPlusWorkload)) {
+  for (const workload of plusWorkloadsIn(rendered.root)) {
     for (const container of [...workload.containers, ...workload.initContainers]) {
       append(workloads, container, workload);
     }
