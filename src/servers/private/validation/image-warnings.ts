@@ -51,8 +51,8 @@ export function* imageWarnings(
     image === undefined ? undefined : (mismatchOf(image, version, software) ?? otherVendor(image, software));
   if (mismatch) yield warning(IMAGE_MISMATCH, { field: 'image', ...mismatch });
   // A digest alone does not show the tag.
-  const isOfficial = image === undefined || (isCopy(image) && (tag !== '' || digest === ''));
-  if (!isOfficial || mismatch) return;
+  const hasPublishedTag = image === undefined || (isCopy(image) && (tag !== '' || digest === ''));
+  if (!hasPublishedTag || mismatch) return;
   yield* distributionProblems({ field: tag === '' ? 'version' : 'image', tag: tag || version, isPinned }, software);
 }
 
