@@ -2,12 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 
 /** The edits that the changelog tells users of the last release to make, as far as its examples need them. */
-const EDITS: ReadonlyArray<readonly [pattern: RegExp, replacement: string]> = [
-  // Only the line is deleted. The unused import disappears when the example is compiled.
-  [/corrections: Corrections\.V2,?/g, ''],
-  // A workload that has neither `untracked` nor `selector` in its props gets `untracked: false`.
-  [/new StatefulWorkload\([^{]*\{(?![^;]*\b(untracked|selector):)/g, '$& untracked: false,'],
-];
+const EDITS: ReadonlyArray<readonly [pattern: RegExp, replacement: string]> = [];
 
 /** Edits every TypeScript file below a folder. */
 export function applyChecklist(folder: string): void {

@@ -125,11 +125,7 @@ slowTest(`${LAST_RELEASE}: its examples and declarations have exactly the intend
 });
 // Users store these snapshots in their tests, which would fail after the update if a single character changed.
 slowTest(`${LAST_RELEASE}: the complete snapshots are the same`, () => {
-  const hasReceipt = ({ objects }: Rendering) =>
-    objects.some(({ metadata }) => /-restore-receipt$/.test(metadata?.name));
   for (const [before, after] of renderingPairs()) {
-    // The changelog announces the PVC and the Service that an etcd with restoreFrom gains.
-    if (after.name.startsWith('Etcd') && hasReceipt(after)) continue;
     deepStrictEqual({ [after.name]: after.snapshot }, { [before.name]: before.snapshot });
   }
 });

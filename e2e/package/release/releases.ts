@@ -14,6 +14,7 @@ const COMMITS: ReadonlyMap<string, string> = new Map([
   ['0.12.0', 'd43b4858'],
   ['0.13.0', 'ae3f98bd'],
   ['0.14.0', '98ef94ba'],
+  ['0.15.0', '7ee548e6'],
 ]);
 
 export const RELEASES: readonly string[] = [...COMMITS.keys()];

@@ -8,7 +8,7 @@ import type { Library } from '../released-sources';
 const SETUP = { command: ['ledger', 'setup'] };
 
 function workloadOf(lib: Library, chart: Chart, props: StatefulWorkloadProps): StatefulWorkload {
-  const workload = new lib.StatefulWorkload(chart, 'ledger', { untracked: false, replicas: 3, runAs: 1000, ...props });
+  const workload = new lib.StatefulWorkload(chart, 'ledger', { replicas: 3, runAs: 1000, ...props });
   const server = workload.addContainer({
     image: 'example.com/ledger:4.2',
     ports: [

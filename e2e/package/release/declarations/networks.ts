@@ -38,7 +38,7 @@ function restricted({ create, required, options, alternatives }: ServerClass): S
 function withStatedFacts(lib: Library, image: string, mountPath: string): Declaration {
   return declaration(`${image} with stated facts and a PVC at ${mountPath}`, (chart) => {
     chart.node.setContext(lib.ClusterContext.IMAGES, IMAGES);
-    const workload = new lib.StatefulWorkload(chart, 'own', { untracked: false, replicas: 3, runAs: 1000 });
+    const workload = new lib.StatefulWorkload(chart, 'own', { replicas: 3, runAs: 1000 });
     const container = workload.addContainer({ image, ports: [{ name: 'api', number: 5432 }] });
     workload.claim('data', { storage: Size.gibibytes(5) }).mount(container, mountPath);
   });

@@ -43,7 +43,7 @@ export function peerDeclarations(lib: Library): Declaration[] {
   const withOtherPeers = Object.entries(variants).flatMap(([variant, props]) =>
     Object.entries(USES).map(([use, commandOf]) =>
       declaration(`otherPeers() ${use}, ${variant}`, (chart) => {
-        const workload = new lib.StatefulWorkload(chart, 'ledger', { untracked: false, runAs: 1000, ...props });
+        const workload = new lib.StatefulWorkload(chart, 'ledger', { runAs: 1000, ...props });
         addServer(workload, commandOf(workload));
       }),
     ),

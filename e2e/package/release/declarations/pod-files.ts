@@ -8,7 +8,7 @@ const MEMBER_FILE = 'id={ordinal+1}\nname={name}\nhost={fqdn}\n';
 
 /** A workload with an init container, a server and a helper beside it. */
 function workloadOf(lib: Library, chart: Chart, props: StatefulWorkloadProps): StatefulWorkload {
-  const workload = new lib.StatefulWorkload(chart, 'ledger', { untracked: false, runAs: 1000, ...props });
+  const workload = new lib.StatefulWorkload(chart, 'ledger', { runAs: 1000, ...props });
   workload.addInitContainer({ name: 'prepare', image: 'example.com/ledger:4.2', command: ['ledger', 'prepare'] });
   const server = workload.addContainer({ image: 'example.com/ledger:4.2', ports: [{ name: 'api', number: 7000 }] });
   workload.addContainer({ name: 'helper', image: 'example.com/helper:1.0' });
