@@ -93,6 +93,13 @@ export class DeclaredPod {
     return podSecurity(this.source.props, this.source.level, hasClaim);
   }
 
+  /** Counts the claims, volumes and mounts. None can be removed, so an equal count means that they are the same. */
+  public countStorage(): number {
+    const { containers, initContainers, volumes } = this.owner;
+    const mounts = [...containers, ...initContainers].reduce((sum, container) => sum + container.mounts.length, 0);
+    return this.claims.size + volumes.length + mounts;
+  }
+
   /** The ports of the containers and sidecars, which Services publish. */
   public ports(appProtocols: { [name: string]: string } = {}): ServicePort[] {
     const sidecars = this.owner.initContainers.filter((c) => c.restartPolicy !== undefined);

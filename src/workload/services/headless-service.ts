@@ -35,7 +35,6 @@ export function addHeadlessService(
 export function acceptMissingService(name: string, declaration: Declaration): void {
   const { id } = governingServiceExists;
   declaration.beforeRendering((app) => {
-    if (app.named('Service', name).length > 0 || declaration.acknowledges(id)) return;
-    declaration.acknowledge(id, 'headlessService.create is false');
+    if (app.named('Service', name).length === 0) declaration.assume(id, 'headlessService.create is false');
   });
 }

@@ -12,6 +12,7 @@ import { describeArgument } from '../../io/describe-argument';
 import { IGNORE_ANNOTATION, ignoreLines } from '../../model/identity/labels';
 import { acknowledged } from '../../rules/engine';
 import type { Target } from '../../rules/rule';
+import { declaredEntries } from '../values/plain';
 import { resolvedValue } from '../values/tokens';
 
 export interface DeclarationProps {
@@ -22,10 +23,15 @@ export interface DeclarationProps {
   readonly target: Target;
   /** Whose props a message suggests. A PodDisruptionBudget that stands alone has none. */
   readonly declarer?: Declarer;
+  /** Counts the parts that a `LinkStep` may read and that the user can add later, such as claims and mounts. */
+  readonly countParts?: () => number;
 }
 
-/** A step that needs the whole app to be declared, and comes before anything is rendered. It runs at each synth. */
-export type LastStep = (app: DeclaredObjects) => void;
+/**
+ * A step that needs the whole app to be declared, and comes before anything is rendered. Each read of `findings` also
+ * runs it, so the result of its last run must not depend on the earlier ones.
+ */
+export type LinkStep = (app: DeclaredObjects) => void;
 
 /** What the stages of a synth know of one construct: its objects, its problems and its acknowledgements. */
 export class Declaration implements DeclarationProps {
@@ -37,7 +43,10 @@ export class Declaration implements DeclarationProps {
   public revision = 0;
   private readonly reasons = new Map<string, string>();
   private readonly reported = new Map<string, DeclarationProblem>();
-  private readonly lastSteps: LastStep[] = [];
+  private readonly linkSteps: LinkStep[] = [];
+  /** The lines of the ignore annotation that the last run of the steps has added. */
+  private assumed: string[] = [];
+  public readonly countParts?: () => number;
   private readonly checks: SynthCheck[] = [];
   private nameless = 1;
 
@@ -50,6 +59,12 @@ export class Declaration implements DeclarationProps {
     this.objects = props.objects;
     this.target = props.target;
     this.declarer = props.declarer;
+    this.countParts = props.countParts;
+  }
+
+  /** Grows whenever the steps, or the parts that they read, become more. */
+  public get size(): number {
+    return this.linkSteps.length + (this.countParts?.() ?? 0);
   }
 
   /** The objects that the user has not removed from the construct. */
@@ -71,8 +86,8 @@ export class Declaration implements DeclarationProps {
     this.checks.push(...checks);
   }
 
-  public beforeRendering(step: LastStep): void {
-    this.lastSteps.push(step);
+  public beforeRendering(step: LinkStep): void {
+    this.linkSteps.push(step);
   }
 
   /** Returns a string argument; for any other value, a substitute so that checking can continue. */
@@ -95,11 +110,21 @@ export class Declaration implements DeclarationProps {
     this.writeReasons();
   }
 
-  /** The synth calls this before it renders the objects. */
-  public complete(app: DeclaredObjects): void {
+  /** For a `LinkStep`: accepts the findings of a rule until the steps run again, unless the user has accepted them. */
+  public assume(ruleId: string, reason: string): void {
+    if (this.acknowledges(ruleId)) return;
+    const line = ignoreLines([[ruleId, reason]]);
+    this.assumed.push(line);
+    this.writeLines([...this.standingLines(), line]);
+  }
+
+  /** Runs the steps, after taking back what their last run has assumed. */
+  public link(app: DeclaredObjects): void {
+    if (this.assumed.length > 0) this.writeLines(this.standingLines().filter((line) => !this.assumed.includes(line)));
+    this.assumed = [];
     // The user may have replaced the annotation since.
     this.writeReasons();
-    for (const step of this.lastSteps) step(app);
+    for (const step of this.linkSteps) step(app);
   }
 
   /** All current problems that are not acknowledged. */
@@ -117,9 +142,20 @@ export class Declaration implements DeclarationProps {
   /** Writes the acknowledgements into the ignore annotation, after any lines that the user put there directly. */
   private writeReasons(): void {
     if (this.reasons.size === 0) return;
-    const standing = String(this.annotations()[IGNORE_ANNOTATION] ?? '').split('\n');
-    const others = standing.filter((line) => line.trim() !== '' && !this.reasons.has(line.split(':')[0].trim()));
-    this.subject.metadata.addAnnotation(IGNORE_ANNOTATION, [...others, ignoreLines(this.reasons)].join('\n'));
+    const others = this.standingLines().filter((line) => !this.reasons.has(line.split(':')[0].trim()));
+    this.writeLines([...others, ignoreLines(this.reasons)]);
+  }
+
+  private standingLines(): string[] {
+    const lines = String(this.annotations()[IGNORE_ANNOTATION] ?? '').split('\n');
+    return lines.filter((line) => line.trim() !== '');
+  }
+
+  private writeLines(lines: readonly string[]): void {
+    const { metadata } = this.subject;
+    if (lines.length > 0) metadata.addAnnotation(IGNORE_ANNOTATION, lines.join('\n'));
+    // cdk8s has no method that removes an annotation.
+    else Reflect.deleteProperty(declaredEntries(metadata).annotations!, IGNORE_ANNOTATION);
   }
 
   private annotations(): Record<string, unknown> {

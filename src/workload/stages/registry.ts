@@ -48,6 +48,9 @@ export class Registry {
   private readonly writtenAt = new Map<JudgedObject, number>();
   private validations = 0;
   private readonly withValidation = new Set<CheckedConstruct>();
+  /** How many validations had run when all manifests were last compared with a failed verdict. */
+  private confirmedAt = 0;
+  private arePrinted = false;
   private readonly printed = new Set<string>();
 
   private constructor(private readonly root: IConstruct) {}
@@ -86,8 +89,9 @@ export class Registry {
   public validate(): string[] {
     this.validations++;
     this.compared.clear();
-    if (this.verdict === undefined || this.verdict.failed || this.isOutdated) this.judge();
-    if (this.verdict!.failed) this.constructs.forEach((construct) => this.refuseIfWrong(construct));
+    const { verdict } = this;
+    if (verdict === undefined || verdict.failed || this.isOutdated || verdict.links.areOutdated()) this.judge();
+    if (this.verdict!.failed) this.wrongConstructs().forEach((construct) => this.refuseAtItsTurn(construct));
     return [];
   }
 
@@ -109,7 +113,11 @@ export class Registry {
   /** Throws the errors that a synth would report now, if there are any. */
   public throwErrors(): void {
     this.judge();
-    if (!this.verdict!.failed) return;
+    if (this.verdict!.failed) this.throwVerdict();
+  }
+
+  private throwVerdict(): never {
+    this.printWarnings();
     const errors = this.constructs.flatMap((construct) =>
       this.errorsOf(construct).map((line) => `[${construct.node.path}] ${line}`),
     );
@@ -119,11 +127,23 @@ export class Registry {
   private judge(): void {
     this.verdict = this.currentVerdict();
     this.isOutdated = false;
+    this.arePrinted = false;
+    // A later validation may still complete a construct with errors, and its warnings would then be wrong.
+    if (!this.verdict.failed) this.printWarnings();
+  }
+
+  private printWarnings(): void {
+    if (this.arePrinted) return;
+    this.arePrinted = true;
     const declarers = new Map<Finding, Declarer | undefined>();
-    for (const [{ _internals }, findings] of this.verdict.findings) {
+    for (const [{ _internals }, findings] of this.verdict!.findings) {
       for (const finding of findings) declarers.set(finding, _internals.declaration.declarer);
     }
     printWarnings([...declarers.keys()], declarers, this.printed);
+  }
+
+  private wrongConstructs(): CheckedConstruct[] {
+    return this.constructs.filter((construct) => this.errorsOf(construct).length > 0);
   }
 
   private errorsOf(construct: CheckedConstruct): string[] {
@@ -160,10 +180,36 @@ export class Registry {
    * Gives a construct with errors a validation, so that the message of cdk8s names it. The others get none, because cdk8s
    * calls every validation once for each chart.
    */
-  private refuseIfWrong(construct: CheckedConstruct): void {
-    const validate = (): string[] => this.errorsOf(construct);
-    if (this.withValidation.has(construct) || validate().length === 0) return;
+  private refuseAtItsTurn(construct: CheckedConstruct): void {
+    if (this.withValidation.has(construct)) return;
     this.withValidation.add(construct);
-    construct.node.addValidation({ validate });
+    construct.node.addValidation({ validate: () => this.confirmedErrorsOf(construct) });
+  }
+
+  /** The validations of the scopes around a construct run after that of the root, and may have completed it. */
+  private confirmedErrorsOf(construct: CheckedConstruct): string[] {
+    if (this.errorsOf(construct).length > 0 && this.mayBeCompleted(construct)) {
+      const wrongBefore = new Set(this.wrongConstructs());
+      this.judge();
+      // The turn of a construct that has only now become wrong may be over.
+      if (this.wrongConstructs().some((each) => !wrongBefore.has(each))) this.throwVerdict();
+    }
+    const errors = this.errorsOf(construct);
+    if (errors.length > 0) this.printWarnings();
+    return errors;
+  }
+
+  /** Only the first construct compares the whole app, so that the cost of many errors stays linear. */
+  private mayBeCompleted(construct: CheckedConstruct): boolean {
+    const { links, rendered } = this.verdict!;
+    const isFirst = this.confirmedAt < this.validations;
+    this.confirmedAt = this.validations;
+    if (this.isOutdated) return true;
+    if (isFirst) return links.areOutdated() || rendered.hasAnythingChanged();
+    const { subject, remainingObjects } = construct._internals.declaration;
+    return (
+      remainingObjects.some((object) => rendered.hasChanged(object)) ||
+      this.haveNeighboursChanged(subject.chart, rendered)
+    );
   }
 }

@@ -1,6 +1,7 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { currentManifest, isJudged, isListKind, objectsIn } from './current-manifest';
+import { isSameList } from './declared-objects';
 import { copyInput } from '../../io/copy-input';
 import type { Json } from '../../model/values/json';
 import { attempt } from '../values/plain';
@@ -116,10 +117,6 @@ export class RenderedApp {
 
 function chartsOf(root: IConstruct): Chart[] {
   return root.node.findAll().filter((each) => Chart.isChart(each));
-}
-
-function isSameList<T>(known: readonly T[], now: readonly T[]): boolean {
-  return known.length === now.length && known.every((each, i) => each === now[i]);
 }
 
 function apiObjectsOf(scope: IConstruct, found: ApiObject[] = []): ApiObject[] {

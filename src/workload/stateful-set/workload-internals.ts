@@ -131,6 +131,7 @@ export class WorkloadInternals {
       objects,
       target,
       declarer,
+      countParts: () => this.pod.countStorage(),
     }));
     const use = (this.use = new IdentityUse(declaration));
     this.pod = new DeclaredPod(workload, { props, level, defaults, declaration, use });
