@@ -18,7 +18,8 @@ export class ElasticsearchChart extends Chart {
     super(scope, id, { namespace: 'elasticsearch', ...props });
     const workload = (this.workload = new StatefulWorkload(this, 'es', {
       replicas: 3,
-      members: Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 }),
+      // By default, each shard of an index has one replica.
+      members: Members.quorum({ bootstrapTogether: true, bootstrapSize: 3, copies: 2 }),
       runAs: 1000,
       terminationGracePeriod: Duration.minutes(3),
     }));

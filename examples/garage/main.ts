@@ -4,11 +4,12 @@ import { Construct } from 'constructs';
 import { Members, Spread, StatefulWorkload } from 'cdk8s-stateful';
 
 const CAPACITY_IN_BYTES = 100e9;
+const COPIES = 3;
 
 const SETTINGS = `metadata_dir = "/var/lib/garage/meta"
 data_dir = "/var/lib/garage/data"
 metadata_auto_snapshot_interval = "6h"
-replication_factor = 3
+replication_factor = ${COPIES}
 rpc_bind_addr = "0.0.0.0:3901"
 rpc_public_addr = "{peerFqdn}:3901"
 
@@ -42,7 +43,7 @@ export class GarageChart extends Chart {
     const workload = (this.workload = new StatefulWorkload(this, 'garage', {
       replicas: 3,
       runAs: 1000,
-      members: Members.quorum({ bootstrapTogether: true }),
+      members: Members.quorum({ bootstrapTogether: true, copies: COPIES }),
       spread: Spread.perHost(),
     }));
     // Garage remembers the IP addresses of its peers, so each node announces a Service, whose address never changes.

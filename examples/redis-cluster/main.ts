@@ -1,7 +1,7 @@
 import { App, Chart, ChartProps, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { Members, StatefulWorkload, UnhealthyPodEviction } from 'cdk8s-stateful';
+import { Members, StatefulWorkload } from 'cdk8s-stateful';
 
 export const STORAGE = Size.gibibytes(5);
 
@@ -10,9 +10,7 @@ export function addRedisCluster(chart: Chart, replicas: number, storageClassName
   const workload = new StatefulWorkload(chart, 'redis-app', {
     replicas,
     headlessService: { name: 'redis-service' },
-    members: Members.independent({ bootstrapTogether: true, bootstrapSize: 6 }),
-    // A replica without its master is not ready, and holds the last copy of their keys.
-    unhealthyPodEviction: UnhealthyPodEviction.IF_HEALTHY_BUDGET,
+    members: Members.sharded({ copies: 2, bootstrapTogether: true, bootstrapSize: 6 }),
     runAs: 999,
   });
 

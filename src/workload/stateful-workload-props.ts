@@ -85,7 +85,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly ordinalsStart?: number;
 
   /**
-   * How the pods work together: as a quorum, as a primary with replicas, or independently.
+   * How the pods work together: as a quorum, as a primary with replicas, as shards, or independently.
    *
    * @default Members.independent()
    */

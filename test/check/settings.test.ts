@@ -102,7 +102,7 @@ describe('the annotations of cdk8s-stateful', () => {
         severity: 'warning',
         path: ['metadata', 'annotations', 'cdk8s-stateful.dev/ignores'],
         message: 'no rule reads the annotation cdk8s-stateful.dev/ignores',
-        fix: 'write one of cdk8s-stateful.dev/ignore, cdk8s-stateful.dev/members, cdk8s-stateful.dev/bootstrap, cdk8s-stateful.dev/replicas, cdk8s-stateful.dev/images',
+        fix: 'write one of cdk8s-stateful.dev/ignore, cdk8s-stateful.dev/members, cdk8s-stateful.dev/bootstrap, cdk8s-stateful.dev/copies, cdk8s-stateful.dev/replicas, cdk8s-stateful.dev/images',
       },
     ]);
   });

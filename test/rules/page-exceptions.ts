@@ -24,5 +24,6 @@ export const PAGE_EXCEPTIONS = new Map<string, PageException>([
   ['vct-attributes-class-gated', { minor: 31, because: 'the field is unknown before 1.29, and kept from 1.34 on' }],
   ['parallel-update-at-once', { minor: 37, because: 'earlier versions replace one pod at a time' }],
   ['recreate-drops-quorum', { minor: 38, because: 'earlier versions reject Recreate' }],
+  ['max-unavailable-copies', { minor: 37, because: 'earlier versions replace one pod at a time' }],
   ['max-unavailable-quorum', { minor: 36, because: 'no server before 1.35 can take several members at once' }],
 ]);

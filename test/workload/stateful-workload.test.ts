@@ -278,7 +278,9 @@ describe('members that bootstrap together', () => {
     workload.addPodFile('/etc/peers', workload.peers('{name}'));
     expect(ruleIds(workload)).toEqual(['bootstrap-range-unstated']);
     expect(workload.findings.find((f) => f.ruleId === 'bootstrap-range-unstated')!.fix).toBe(
-      'write bootstrapSize: 5 for a new StatefulSet, or the number of members that it was first started with',
+      'if the server reads the list only to found its cluster, as etcd does, write bootstrapSize: 5 for a new StatefulSet, ' +
+        'or the number of members that it was first started with; if the list is its membership, as for the masters of SeaweedFS, ' +
+        'a new member must find itself in it, so pass { members: PeerSelection.all() } to the call that returns the list',
     );
   });
 });

@@ -29,6 +29,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-stateful.dev/bootstrap: together, 6
+    cdk8s-stateful.dev/copies: "2"
   labels:
     app.kubernetes.io/instance: redis-app
     app.kubernetes.io/managed-by: cdk8s

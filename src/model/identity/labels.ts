@@ -31,6 +31,8 @@ export function selectorLabels(app: string, instance: string, key = APP_INSTANCE
 /** Annotations that record a construct's intent, so that checking the YAML gives the same findings as synth. */
 export const MEMBERS_ANNOTATION = 'cdk8s-stateful.dev/members';
 export const BOOTSTRAP_ANNOTATION = 'cdk8s-stateful.dev/bootstrap';
+/** For pods that hold shards: how many of them have a copy of each item. */
+export const COPIES_ANNOTATION = 'cdk8s-stateful.dev/copies';
 /** The replica range of an autoscaled StatefulSet, such as `3-5`. */
 export const REPLICAS_ANNOTATION = 'cdk8s-stateful.dev/replicas';
 export const IGNORE_ANNOTATION = 'cdk8s-stateful.dev/ignore';

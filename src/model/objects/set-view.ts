@@ -2,9 +2,11 @@ import { labelsAddedTo } from './added-labels';
 import { type Autoscaler, isMadeByKeda } from './autoscalers';
 import type { ObjectSet } from './object-set';
 import type { StatedImages } from '../../facts/stated/stated-images';
+import { copiesIn } from '../identity/copies';
 import {
   IMAGES_ANNOTATION,
   BOOTSTRAP_ANNOTATION,
+  COPIES_ANNOTATION,
   MEMBERS_ANNOTATION,
   QUORUM,
   REPLICAS_ANNOTATION,
@@ -163,6 +165,11 @@ export class SetView {
   /** Whether an annotation declares that a majority of the members must stay available. */
   get quorum(): boolean {
     return this.annotations[MEMBERS_ANNOTATION] === QUORUM;
+  }
+
+  /** How many pods have a copy of each item, if an annotation declares that the pods hold shards. */
+  get copies(): number | undefined {
+    return copiesIn(this.annotations[COPIES_ANNOTATION]);
   }
 
   /** Whether an annotation declares that the members look each other up before they are ready. */

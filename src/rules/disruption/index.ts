@@ -1,3 +1,5 @@
+import { copiesFitReplicas } from './copies-fit-replicas';
+import { pdbCopies } from './pdb-copies';
 import { pdbCountsReady } from './pdb-counts-ready';
 import { pdbHpa } from './pdb-hpa';
 import { pdbNamespace } from './pdb-namespace';
@@ -19,6 +21,7 @@ import { pdbUnmanagedPods } from './pdb-unmanaged-pods';
 import { quorumSize } from './quorum-size';
 import { requiredAntiAffinityCapacity } from './required-anti-affinity-capacity';
 import type { Rule } from '../rule';
+import { shardsAutoscaled } from './shards-autoscaled';
 import { spreadMatchLabelKeys } from './spread-match-label-keys';
 import { spreadPresent } from './spread-present';
 import { spreadSelectorSelf } from './spread-selector-self';
@@ -39,6 +42,7 @@ export const DISRUPTION_RULES: readonly Rule[] = [
   pdbNeverEvictable,
   pdbNoProtection,
   pdbQuorum,
+  pdbCopies,
   pdbPercentRounding,
   pdbOverlap,
   pdbUnhealthyPolicy,
@@ -55,4 +59,6 @@ export const DISRUPTION_RULES: readonly Rule[] = [
   affinityValid,
   requiredAntiAffinityCapacity,
   quorumSize,
+  copiesFitReplicas,
+  shardsAutoscaled,
 ];

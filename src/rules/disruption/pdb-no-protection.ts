@@ -1,4 +1,4 @@
-import { betterBudget, verdictOn } from '../../model/objects/disruption/budget-verdict';
+import { betterBudget, copiesLostBy, verdictOn } from '../../model/objects/disruption/budget-verdict';
 import { budgetViews } from '../../model/objects/disruption/budget-view';
 import { isWorker } from '../../model/objects/purpose/purpose';
 import { causing } from '../../text/message';
@@ -12,7 +12,7 @@ export const pdbNoProtection: Rule = {
   all: (all, report) => {
     for (const budget of budgetViews(all)) {
       const verdict = verdictOn(budget);
-      if (verdict?.outcome !== 'nothing') continue;
+      if (verdict?.outcome !== 'nothing' || copiesLostBy(budget).length > 0) continue;
       report({
         object: budget.object,
         path: verdict.path,

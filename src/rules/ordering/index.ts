@@ -1,4 +1,5 @@
 import { initWaitsForHigherOrdinal } from './init-waits-for-higher-ordinal';
+import { maxUnavailableCopies } from './max-unavailable-copies';
 import { maxUnavailableGated } from './max-unavailable-gated';
 import { maxUnavailableQuorum } from './max-unavailable-quorum';
 import { minReadySecondsParallel } from './min-ready-seconds-parallel';
@@ -42,6 +43,7 @@ export const ORDERING_RULES: readonly Rule[] = [
   maxUnavailableValid,
   maxUnavailableGated,
   maxUnavailableQuorum,
+  maxUnavailableCopies,
   terminationGraceZero,
   terminationGraceShort,
   preStopWithinGrace,

@@ -11,14 +11,16 @@ export const pvcWhenScaledDelete: Rule = {
   source: 'kubernetes v1.28.15 pkg/controller/statefulset/stateful_set_utils.go L310',
   set: (set, report) => {
     if (map(set.spec.persistentVolumeClaimRetentionPolicy).whenScaled !== 'Delete' || set.claims.length === 0) return;
-    const severity = set.scaler ? 'error' : 'warning';
+    const holdsShards = set.copies !== undefined;
+    const severity = set.scaler || holdsShards ? 'error' : 'warning';
+    const ofShards = holdsShards ? ', which may be the only copies of some items' : '';
     report({
       object: set.object,
       path: ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled'],
-      severity: storesData(set) ? severity : 'info',
+      severity: storesData(set) || holdsShards ? severity : 'info',
       message: causing(
         'whenScaled is Delete',
-        `scaling down, changing ordinals.start or dropping the replicas field deletes the data of the pods that are removed${set.scaler ? `, and the ${set.scaler.kind} scales this StatefulSet down automatically` : ''}`,
+        `scaling down, changing ordinals.start or dropping the replicas field deletes the data of the pods that are removed${ofShards}${set.scaler ? `, and the ${set.scaler.kind} scales this StatefulSet down automatically` : ''}`,
       ),
       fix: 'write whenScaled: Retain, and delete the PVCs of removed pods by hand',
     });

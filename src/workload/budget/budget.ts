@@ -95,7 +95,8 @@ function specWithPolicy(input: BudgetInput, unhealthyPodEvictionPolicy?: string)
 }
 
 function defaultPolicy(input: BudgetInput): UnhealthyPodEviction {
-  const needEachOther = input.members?.decidesByMajority || input.members?.followPrimary;
+  const { members } = input;
+  const needEachOther = members?.decidesByMajority || members?.followPrimary || members?.holdShards;
   // With IfHealthyBudget, a drain could evict the only pod while it works, but never while it is broken.
   const protectsUnreadyPods = needEachOther && !hasOneEvictablePod(input);
   return protectsUnreadyPods ? UnhealthyPodEviction.IF_HEALTHY_BUDGET : UnhealthyPodEviction.ALWAYS_ALLOW;

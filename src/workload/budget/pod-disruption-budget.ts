@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { BudgetInput, acknowledgeChoice, budgetSpec } from './budget';
 import { Disruption, UnhealthyPodEviction } from './disruption';
 import { copyInput } from '../../io/copy-input';
+import { copiesOfEachItem, mostPodsDown } from '../../model/identity/copies';
 import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { MAX_NAME, nameFromId } from '../../model/identity/names';
 import { majority } from '../../model/identity/quorum';
@@ -52,7 +53,7 @@ export interface PodDisruptionBudgetProps {
   /**
    * Whether a node drain can evict a pod that is not ready (`unhealthyPodEvictionPolicy`).
    *
-   * @default - `IfHealthyBudget` for a quorum or a primary, unless there is only one pod and `disruption` lets a drain
+   * @default - `IfHealthyBudget` for a quorum, a primary or shards, unless there is only one pod and `disruption` lets a drain
    * evict it. Otherwise `AlwaysAllow`, so that a pod that never becomes ready does not block every drain
    */
   readonly unhealthyPodEviction?: UnhealthyPodEviction;
@@ -97,7 +98,9 @@ export class PodDisruptionBudget extends PlainObject {
     this._internals = { declaration };
     if (props.disruption) acknowledgeChoice(props.disruption, props.replicas, declaration);
     for (const [ruleId, why] of Object.entries(props.acknowledge ?? {})) declaration.acknowledge(ruleId, why);
-    const ofMembers = checkedProps({ members: props.members }).problems.filter(({ field }) => field === 'members');
+    const ofMembers = checkedProps({ members: props.members }).problems.filter(
+      ({ field }) => field === 'members' || field === 'members.copies',
+    );
     declaration.checkAtSynth(() => [...this.#shape(), ...this.#arithmetic(), ...missedDefaults(this), ...ofMembers]);
     withDefaultMetadata(this, defaultsOf(scope));
     Registry.of(this).add(this);
@@ -164,6 +167,18 @@ export class PodDisruptionBudget extends PlainObject {
           field: 'disruption',
           message: `only ${stay} of ${replicas} members must stay available, but a majority is ${majority(replicas)}: a drain can break the quorum`,
           fix: 'use Disruption.oneAtATime() with three members or more, or use Disruption.allowOutage() with a reason',
+        },
+      ];
+    }
+    const evicted = replicas - Math.max(stay, 0);
+    if (members?.copies !== undefined && evicted > mostPodsDown(members.copies)) {
+      return [
+        {
+          ruleId: 'pdb-copies',
+          acknowledgeable: true,
+          field: 'disruption',
+          message: `${evicted} of ${replicas} pods may be evicted at once, but they keep ${copiesOfEachItem(members.copies)}: a drain can take all copies of some items`,
+          fix: `use Disruption.atMost(${mostPodsDown(members.copies)})`,
         },
       ];
     }

@@ -1,6 +1,6 @@
 import type { IdentityUse } from './identity-use';
 import type { Members } from './members';
-import { BOOTSTRAP_ANNOTATION, MEMBERS_ANNOTATION, QUORUM } from '../../model/identity/labels';
+import { BOOTSTRAP_ANNOTATION, COPIES_ANNOTATION, MEMBERS_ANNOTATION, QUORUM } from '../../model/identity/labels';
 import { RANGE_UNSTATED } from '../../rules/rule';
 import type { Declaration } from '../stages/declaration';
 import type { DeclarationProblem } from '../stages/problem';
@@ -15,6 +15,7 @@ export function declareMembers(members: Members, replicas: number, declaration: 
     metadata.addAnnotation(MEMBERS_ANNOTATION, QUORUM);
     use.derived('the quorum');
   }
+  if (members.copies !== undefined) metadata.addAnnotation(COPIES_ANNOTATION, String(members.copies));
   if (!members.bootstrapTogether) return;
   metadata.addAnnotation(BOOTSTRAP_ANNOTATION, `together, ${members.bootstrapSize ?? replicas}`);
   if (members.decidesByMajority) {
@@ -41,7 +42,10 @@ export function bootstrapProblems(
       message:
         `the list of initial members has ${replicas} entries, but bootstrapSize is not set: ` +
         'the list would change when you scale up, which restarts every member, and members with different lists can form two clusters',
-      fix: `write bootstrapSize: ${replicas} for a new StatefulSet, or the number of members that it was first started with`,
+      fix:
+        `if the server reads the list only to found its cluster, as etcd does, write bootstrapSize: ${replicas} for a new StatefulSet, ` +
+        'or the number of members that it was first started with; if the list is its membership, as for the masters of SeaweedFS, ' +
+        'a new member must find itself in it, so pass { members: PeerSelection.all() } to the call that returns the list',
     },
   ];
 }

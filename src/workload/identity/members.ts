@@ -1,6 +1,6 @@
 import { resolvedValue } from '../values/tokens';
 
-/** Options for `Members.quorum` and `Members.independent`. */
+/** Options for `Members.independent`, which `Members.quorum` and `Members.sharded` take too. */
 export interface MembersOptions {
   /**
    * Set this if members must find each other before any of them can become ready, as in etcd, Kafka (KRaft) and
@@ -27,23 +27,49 @@ export interface MembersOptions {
    * because a changed list restarts all pods, and members that start with different lists can form two separate
    * clusters. For Elasticsearch, remove the list after the cluster has formed.
    *
+   * That is wrong for a server whose list is its membership, such as the masters of SeaweedFS, because a new member
+   * must find itself in the list. Give such a server `PeerSelection.all()`.
+   *
    * @default - 3 for three replicas, and 1 for one replica. For any other number you must set it, because five members
    * might have started as five or been scaled up from three
    */
   readonly bootstrapSize?: number;
 }
 
-type MembersKind = 'independent' | 'primary' | 'quorum';
+/** Options for `Members.quorum`. */
+export interface QuorumOptions extends MembersOptions {
+  /**
+   * How many pods have a copy of each item, if the members also hold shards, as in Elasticsearch and Garage.
+   *
+   * The limits of `Members.sharded` then apply in addition to those of the quorum.
+   *
+   * @default - every member has all the data
+   */
+  readonly copies?: number;
+}
+
+/** Options for `Members.sharded`. */
+export interface ShardedOptions extends MembersOptions {
+  /**
+   * How many pods have a copy of each item. Must be an integer of at least 1.
+   *
+   * Count the original too, so write 2 for one primary shard with one replica. If some items have fewer copies than
+   * others, write the lowest number. This describes the server's own setting, and does not change it.
+   */
+  readonly copies: number;
+}
+
+type MembersKind = 'independent' | 'primary' | 'quorum' | 'sharded';
 
 /**
- * How the pods of a StatefulSet work together: as a quorum, as a primary with replicas, or independently.
+ * How the pods of a StatefulSet work together: as a quorum, as a primary with replicas, as shards, or independently.
  *
  * Your choice sets safe defaults for start order, DNS and node drains. It is also recorded in an annotation on the
  * StatefulSet, which the rules read.
  */
 export class Members {
   /**
-   * The pods do not depend on each other, as with shards, caches, or Prometheus replicas that scrape the same targets.
+   * The pods do not depend on each other, as with workers, caches, or Prometheus replicas that scrape the same targets.
    *
    * @param options how the members start
    */
@@ -76,10 +102,27 @@ export class Members {
    * This also fits a server that elects its primary, such as Patroni. Set `bootstrapTogether` for it, because after a
    * stop of all pods they must start together to elect the one with the newest data.
    *
-   * @param options how the members start
+   * @param options how the members start, and how many copies they keep if they hold shards
    */
-  public static quorum(options: MembersOptions = {}): Members {
-    return new Members('quorum', options);
+  public static quorum(options: QuorumOptions = {}): Members {
+    return new Members('quorum', options, options.copies);
+  }
+
+  /**
+   * Each pod holds a part of the data, as in Redis Cluster, Cassandra and the volume servers of SeaweedFS.
+   *
+   * The rules check that drains and updates leave a copy of each item, and that nothing removes a pod before its data
+   * has been moved. For a scale-down, `diff` prints steps that remove one pod at a time. A pod that is not ready is
+   * evicted only if enough others are healthy (`unhealthyPodEvictionPolicy: IfHealthyBudget`), because it might hold
+   * the last good copy of an item.
+   *
+   * If the members also need a majority, pass `copies` to `Members.quorum` instead.
+   *
+   * @param options how many copies the members keep, and how they start
+   */
+  public static sharded(options: ShardedOptions): Members {
+    // JavaScript can leave out the argument. The synth reports that together with all other mistakes.
+    return new Members('sharded', options ?? {}, options?.copies);
   }
 
   /** Whether the pods need a majority to work. */
@@ -94,7 +137,15 @@ export class Members {
   /** Number of members at the first start, if you set it. */
   public readonly bootstrapSize?: number;
 
-  private constructor(kind: MembersKind, options: MembersOptions) {
+  /** Whether each pod holds only a part of the data. */
+  public readonly holdShards: boolean;
+
+  /** How many pods have a copy of each item, if the pods hold shards. */
+  public readonly copies?: number;
+
+  private constructor(kind: MembersKind, options: MembersOptions, copies?: number) {
+    this.copies = resolvedValue(copies) ?? undefined;
+    this.holdShards = kind === 'sharded' || this.copies !== undefined;
     this.decidesByMajority = kind === 'quorum';
     this.followPrimary = kind === 'primary';
     this.bootstrapTogether = options.bootstrapTogether ?? false;

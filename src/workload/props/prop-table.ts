@@ -30,7 +30,7 @@ const PROP_TABLE: readonly PropCheck[] = [
   }),
   isChoice('members', 'decidesByMajority', {
     message: 'the pods are not treated as a quorum or as followers of a primary',
-    fix: 'write Members.quorum(), Members.primary() or Members.independent()',
+    fix: 'write Members.quorum(), Members.primary(), Members.sharded({ copies }) or Members.independent()',
   }),
   isChoice('disruption', '_acknowledges', {
     message: 'no PodDisruptionBudget is created',
@@ -49,6 +49,7 @@ const PROP_TABLE: readonly PropCheck[] = [
   { field: 'autoscale', ruleId: 'replicas-or-autoscale', mistake: invalidRange },
   { field: 'autoscale.min', ruleId: 'replicas-or-autoscale', mistake: clusterScaledToZero },
   { field: 'members.bootstrapSize', ruleId: 'bootstrap-size', mistake: invalidBootstrapSize },
+  { field: 'members.copies', mistake: invalidCopies },
   { field: 'updatePolicy.fromOrdinal', ruleId: 'update-strategy-valid', mistake: updateBelowFirstPod },
   {
     field: 'updatePolicy.fromOrdinal',
@@ -218,6 +219,15 @@ function invalidBootstrapSize(props: Props): Mistake | undefined {
   return {
     message: `bootstrapSize is ${size} with ${replicas} replicas: the list of initial members would be empty or include members that do not exist`,
     fix: `write the number of members that the StatefulSet was first started with, from 1 to ${replicas}`,
+  };
+}
+
+function invalidCopies({ members }: Props): Mistake | undefined {
+  const copies = members?.copies;
+  if (!members?.holdShards || (copies !== undefined && isWhole(copies, 1))) return undefined;
+  return {
+    message: `got ${describeArgument(copies)}, which is not an integer of at least 1: the rules cannot tell how many pods may be down together`,
+    fix: 'write how many pods have a copy of each item, and count the original too',
   };
 }
 

@@ -21,6 +21,9 @@ const BY_RULE: Readonly<Record<string, PropAdvice>> = {
     write: `disruption: Disruption.oneAtATime() with three replicas or more, or ${ALLOW}`,
     accepts: true,
   },
+  'pdb-copies': { write: 'disruption: Disruption.oneAtATime(), or Disruption.atMost() with fewer pods than copies' },
+  'copies-fit-replicas': { write: 'replicas, or copies of members' },
+  'shards-autoscaled': { write: 'replicas in place of autoscale' },
   'pdb-no-protection': { write: `disruption: Disruption.oneAtATime(), or ${ALLOW}`, accepts: true },
   'pdb-never-evictable': { write: `disruption: Disruption.oneAtATime(), or ${BLOCK}`, accepts: true },
   'ordered-ready-bootstrap-deadlock': {

@@ -1,6 +1,8 @@
+import { copiesIn } from '../../../model/identity/copies';
 import {
   ALLOW_DELETION_ANNOTATION,
   BOOTSTRAP_ANNOTATION,
+  COPIES_ANNOTATION,
   CLASS_ANNOTATION,
   IGNORE_ANNOTATION,
   IMAGES_ANNOTATION,
@@ -27,7 +29,14 @@ export interface AcknowledgementProblem {
 export const NO_REASON = 'an acknowledgement without a reason has no effect';
 export const NO_RULE = 'there is no rule with this id';
 
-const READ = [IGNORE_ANNOTATION, MEMBERS_ANNOTATION, BOOTSTRAP_ANNOTATION, REPLICAS_ANNOTATION, IMAGES_ANNOTATION];
+const READ = [
+  IGNORE_ANNOTATION,
+  MEMBERS_ANNOTATION,
+  BOOTSTRAP_ANNOTATION,
+  COPIES_ANNOTATION,
+  REPLICAS_ANNOTATION,
+  IMAGES_ANNOTATION,
+];
 /** Annotations that no rule reads, but the API server (for deletion protection), Helm or `diff` does. */
 const READ_ELSEWHERE = [ALLOW_DELETION_ANNOTATION, CLASS_ANNOTATION, HELM_GUARD_ANNOTATION, VERSION_ANNOTATION];
 const PREFIX = IGNORE_ANNOTATION.slice(0, IGNORE_ANNOTATION.indexOf('/') + 1);
@@ -69,7 +78,19 @@ function problemsOf(
           `${key} is ${JSON.stringify(value)}, which is not a valid value`,
           'the members are treated as independent',
         ),
-        fix: `write ${QUORUM}, or remove the annotation`,
+        fix: `write ${QUORUM}, or remove the annotation; for pods that hold shards, write the annotation ${COPIES_ANNOTATION}`,
+      },
+    ];
+  }
+  if (key === COPIES_ANNOTATION && copiesIn(value) === undefined) {
+    return [
+      {
+        severity: 'warning',
+        message: causing(
+          `${key} is ${JSON.stringify(value)}, which is not a valid value`,
+          'the pods are not known to hold shards',
+        ),
+        fix: 'write how many pods have a copy of each item, such as "2"',
       },
     ];
   }

@@ -1,4 +1,5 @@
 import type { BudgetView } from './budget-view';
+import { mostPodsDown } from '../../identity/copies';
 import { majority, tolerated } from '../../identity/quorum';
 import { allowedDisruptions, desiredHealthy, evictsUnreadyPod } from '../../values/budget-arithmetic';
 import { oncePerList } from '../../values/collections';
@@ -123,6 +124,36 @@ export function quorumLostAfterScaling({
     .find(({ allowed, voters }) => voters > 2 && allowed > tolerated(voters));
 }
 
+/** A StatefulSet with shards of which a PodDisruptionBudget lets drains evict too many pods together. */
+export interface CopiesLost {
+  readonly set: SetView;
+  readonly copies: number;
+  /** How many of its pods may be evicted at once. */
+  readonly evicted: number;
+  /** The size of the StatefulSet at which that happens. */
+  readonly pods: number;
+}
+
+/** The evictions that a limit allows never fall when pods are added, so only the two ends of a range are tried. */
+export function copiesLostBy(budget: Pick<BudgetView, 'sets' | 'others' | 'spec'>): CopiesLost[] {
+  const sharded = budget.sets.filter((set) => set.copies !== undefined);
+  const verdict = sharded.length > 0 ? verdictOn(budget) : undefined;
+  if (verdict === undefined) return [];
+  const field = (budget.spec.minAvailable ?? undefined) === undefined ? 'maxUnavailable' : 'minAvailable';
+  const allowedWith = (added: number): number => {
+    const pods = verdict.pods + added;
+    return added === 0 ? verdict.allowed : allowedDisruptions(desiredHealthy(field, verdict.value, pods) ?? pods, pods);
+  };
+  return sharded.flatMap((set) => {
+    const copies = set.copies!;
+    const atEachEnd = [fewest(set), most(set)].map((pods) => {
+      const evicted = Math.min(allowedWith(pods - fewest(set)), pods);
+      return { set, copies, evicted, pods };
+    });
+    return atEachEnd.find(({ evicted }) => evicted > mostPodsDown(copies)) ?? [];
+  });
+}
+
 /** An autoscaler without a valid maximum proves no limit. */
 function mostPodsOf(set: SetView): number {
   const hasNoLimit = set.scaler !== undefined && set.scaler.max === undefined;
@@ -166,6 +197,8 @@ export function betterBudget({ set, pods, isPartial }: BudgetVerdict): {
   }
   // A fixed minAvailable is no majority once an autoscaler has added pods.
   if (members !== pods || most(set) > pods) return ONE_AT_A_TIME;
+  // A majority may be too few to leave a copy of each item.
+  if (set.copies !== undefined) return ONE_AT_A_TIME;
   const minAvailable = majority(members);
   return {
     fix: `write minAvailable: ${minAvailable}, or maxUnavailable: 1`,

@@ -2,6 +2,7 @@ import { type IdentityTable, budgetText, identityTable, selectorText } from './i
 import { serviceFacts, servicesBySet } from './service-facts';
 import { type Fact, type SnapshotBlock, fact, sortedBy } from './snapshot-block';
 import { claimLines, persistentVolumeLines, volumeFacts } from './volume-facts';
+import { copiesOfEachItem } from '../../../model/identity/copies';
 import { partition, rollingUpdate, rolls, podsUpdatedAtOnce } from '../../../model/objects/disruption/update-strategy';
 import { ObjectSet, namespaceOf } from '../../../model/objects/object-set';
 import type { SetView } from '../../../model/objects/set-view';
@@ -61,6 +62,7 @@ function setBlock(set: SetView, services: readonly Json[], domain: string): Snap
       fact('selector', table.selector + selectorNote),
       ...volumeFacts(set),
       fact('policy', policy(set, table)),
+      ...shardFacts(set),
       ...budgetFacts(set, table),
       ...autoscalerFacts(set, table),
       fact('start', table.start),
@@ -89,6 +91,12 @@ function updateOrder(set: SetView, table: IdentityTable): string {
   const first = set.start + partition(set);
   if (podsUpdatedAtOnce(set) === 1 || first >= set.last) return table.update;
   return `${set.last} down to ${first}, up to ${podsUpdatedAtOnce(set)} at once if the cluster supports maxUnavailable`;
+}
+
+function shardFacts({ copies }: SetView): Fact[] {
+  if (copies === undefined) return [];
+  const effect = copies === 1 ? ', so a drain or an update makes data unavailable' : '';
+  return [fact('shards', copiesOfEachItem(copies) + effect)];
 }
 
 function budgetFacts(set: SetView, table: IdentityTable): Fact[] {
