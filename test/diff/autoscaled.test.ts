@@ -83,7 +83,7 @@ describe('an autoscaler of a StatefulSet whose PVCs are deleted on a scale-down'
 describe('an autoscaler of a StatefulSet that retains its PVCs', () => {
   test('is a hazard if it gets a lower minimum, as lower replicas are', () => {
     expect(hazardsOf([...set('Retain'), horizontal(3, 5)], [...set('Retain'), horizontal(2, 5)])).toEqual([
-      expect.stringContaining('removes db-2; their PVCs are kept (data-db-2)'),
+      expect.stringMatching(/removes db-2; data that only the removed pods hold .*; their PVCs are kept \(data-db-2\)/),
     ]);
   });
 

@@ -461,12 +461,14 @@ describe('changes to a StatefulSet', () => {
 
   test('a scale-down removes the highest ordinals, and whenScaled decides whether their PVCs are deleted', () => {
     expect(said(set({ replicas: 1 }))).toEqual([
-      'removes db-1, db-2; their PVCs are kept (data-db-1, data-db-2), so scaling up later brings the old data back; ' +
+      'removes db-1, db-2; data that only the removed pods hold becomes unavailable, so first move it to the pods that stay; ' +
+        'their PVCs are kept (data-db-1, data-db-2), so scaling up later brings the old data back; ' +
         "if the pods form a quorum, remove these from the cluster's membership first, because 1 of 3 members are no majority",
     ]);
     const policy = { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } };
     expect(said(set({ ...policy, replicas: 2 }), 36, set(policy))).toEqual([
-      'removes db-2; their PVCs are deleted with the data, because whenScaled is Delete (data-db-2); ' +
+      'removes db-2; data that only the removed pods hold becomes unavailable, so first move it to the pods that stay; ' +
+        'their PVCs are deleted with the data, because whenScaled is Delete (data-db-2); ' +
         "if the pods form a quorum, remove these from the cluster's membership first, because they still count toward it",
     ]);
   });

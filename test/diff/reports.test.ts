@@ -54,7 +54,7 @@ describe('the markdown report of diff', () => {
 StatefulSet \`prod/db\`, restarts db-1, db-0
 
 - **hazard** \`spec.replicas\`: \`3 → 2\` (\`new.yaml:22\`)<br>
-  removes db-2; their PVCs are kept (data-db-2), so scaling up later brings the old data back; if the pods form a quorum, remove these from the cluster's membership first, because they still count toward it (\`diff-replicas-down\`)
+  removes db-2; data that only the removed pods hold becomes unavailable, so first move it to the pods that stay; their PVCs are kept (data-db-2), so scaling up later brings the old data back; if the pods form a quorum, remove these from the cluster's membership first, because they still count toward it (\`diff-replicas-down\`)
 
 #### Changes to review
 
@@ -230,8 +230,9 @@ describe('the text report of diff', () => {
 
 StatefulSet prod/db, restarts db-1, db-0
   hazard  spec.replicas: 3 → 2 (new.yaml:22:13)
-          removes db-2; their PVCs are kept (data-db-2), so scaling up later brings the old data back; if the pods form
-          a quorum, remove these from the cluster's membership first, because they still count toward it
+          removes db-2; data that only the removed pods hold becomes unavailable, so first move it to the pods that
+          stay; their PVCs are kept (data-db-2), so scaling up later brings the old data back; if the pods form a
+          quorum, remove these from the cluster's membership first, because they still count toward it
           (diff-replicas-down)
   1 change with no known hazard (see --all): image db:1.2.3 → 1.2.4
 

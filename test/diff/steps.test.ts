@@ -71,7 +71,7 @@ describe('a scale-down', () => {
     expect(changes[0].message).toMatch(
       /if the pods form a quorum, remove .* first, because 1 of 3 members are no majority$/,
     );
-    expect(procedures[0].before[1].what).toContain('you have removed the surplus members');
+    expect(procedures[0].before[2].what).toContain('you have removed the surplus members');
   });
 
   test.each<[string, Short, number]>([

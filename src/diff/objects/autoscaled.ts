@@ -9,7 +9,7 @@ import { isLive, lastApplied } from '../engine/kept';
 import type { Pair } from '../engine/pairs';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
-import { type SetChange, isQuorum, judgeScaleDown } from '../set-changes';
+import { type SetChange, declaredCopies, isQuorum, judgeScaleDown } from '../set-changes';
 
 const REPLICAS = ['spec', 'replicas'];
 
@@ -154,10 +154,11 @@ function boundsOf(set: SetView): Bounds {
 }
 
 /** The autoscaler could always remove the pods above its minimum, so that matters only if data or members go with them. */
-function isCostly({ old, next, members, images }: SetChange): boolean {
+function isCostly(change: SetChange): boolean {
+  const { old, next, members, images } = change;
   const deletesClaims =
     old.spec.volumeClaimTemplates.length > 0 && next.spec.persistentVolumeClaimRetentionPolicy.whenScaled === 'Delete';
-  return deletesClaims || members !== undefined || isQuorum(next, images);
+  return deletesClaims || members !== undefined || isQuorum(next, images) || declaredCopies(change) !== undefined;
 }
 
 function causeOf({ kind, from, to }: Reduction, { name, scaler, object }: SetView): string {

@@ -4,12 +4,13 @@ import type { Procedure, ManualSteps } from './procedure';
 import { recreated } from './recreated';
 import { renamed } from './renamed';
 import { scaledDown } from './scaled-down';
+import { fewerShards } from './shards';
 import { staged } from './staged';
 import { HAS_HELM_UPGRADE, type Transition } from './transition';
 import { hasLabelCharacters } from '../../model/identity/dns-names';
 import { namespaceOf } from '../../model/objects/object-set';
 import type { FieldChange } from '../engine/change';
-import { isQuorum } from '../set-changes';
+import { declaredCopies, isQuorum } from '../set-changes';
 
 export { ENDANGERS_DATA, HAS_NEW_ERRORS, HAS_VARIABLES, NO_TESTED_STEPS, type Obstacle, isObstacle } from './obstacles';
 export type { Procedure, Step } from './procedure';
@@ -28,6 +29,8 @@ function manualStepsFor(transition: Transition, fieldChanges: readonly FieldChan
   const { old, next, members, images } = transition;
   if (fieldChanges.some(({ effect }) => effect === 'rejected')) return recreated(transition);
   if (old.spec.replicas === next.spec.replicas) return staged(transition, fieldChanges);
+  const keepsSomePods = next.spec.replicas > 0 && next.spec.replicas < old.spec.replicas;
+  if (keepsSomePods && declaredCopies(transition) !== undefined) return fewerShards(transition, fieldChanges);
   // Scaling a quorum needs the server's own membership commands. Simply removing pods would cause an outage.
   if (members || isQuorum(next, images)) {
     return next.spec.replicas > 0 ? changedMembers(transition, fieldChanges) : NO_TESTED_STEPS;

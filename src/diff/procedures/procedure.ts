@@ -27,6 +27,8 @@ export interface ManualSteps {
   readonly steps: readonly Step[];
   /** The rollback, which works after any step. Empty if the rollback is the procedure for the opposite change. */
   readonly back: readonly Step[];
+  /** Set if the steps keep the PVCs of removed pods, but do nothing to keep their data available. */
+  readonly leavesDataBehind?: boolean;
 }
 
 /** Manual steps, with the StatefulSet that they are for. */

@@ -155,6 +155,15 @@ export class SetCommands {
    */
   deletion(kind: 'statefulset' | 'pvc', ...options: string[]): string {
     const objects = kind === 'statefulset' ? `${kind} ${this.set}` : `${kind} ${this.claims.join(' ')}${this.at}`;
+    return this.deletionOf(objects, ...options);
+  }
+
+  /** Like `deletion()`, for the PVCs of some pods. */
+  deletionOfClaims(claims: readonly string[]): string {
+    return this.deletionOf(`pvc ${claims.join(' ')}${this.at}`);
+  }
+
+  private deletionOf(objects: string, ...options: string[]): string {
     const deletion = ['kubectl delete', objects, ...options, '--ignore-not-found'].join(' ');
     if (!this.transition.isProtected) return deletion;
     const annotation = `kubectl annotate "$object"${this.at} --overwrite ${ALLOW_DELETION_ANNOTATION}=true`;

@@ -167,7 +167,8 @@ export function builtInLine(summary: string): string {
 export function stepsLine({ procedures, showsSteps }: ChangesReport): string | undefined {
   if (showsSteps || procedures.length === 0) return undefined;
   const sets = procedures.length === 1 ? `StatefulSet ${procedures[0].name}` : `${procedures.length} StatefulSets`;
-  return `If you need the change, add --steps to print manual steps that keep the data of ${sets}.`;
+  const purpose = procedures.some(({ leavesDataBehind }) => leavesDataBehind) ? 'for' : 'that keep the data of';
+  return `If you need the change, add --steps to print manual steps ${purpose} ${sets}.`;
 }
 
 /** Truncates long text. A line of a file may have a megabyte, and a notice may name thousands of objects. */

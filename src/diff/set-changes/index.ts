@@ -4,4 +4,5 @@ export { deletesClaimsWithSet, type Keeping, type Pruning, setRemoved, setRename
 export { judgeScaleDown } from './replicas';
 export { releasedPods, stopsAllAtOnce } from './rollout';
 export type { Scaling, SetChange } from './set-change';
+export { declaredCopies, mayHoldOwnData } from './shards';
 export { untrackedFixOfClaims, untrackedFixOfSelector } from './untracked';

@@ -1,3 +1,4 @@
+import type { SoftwareFacts } from '../../facts/software';
 import { NO_STATED_IMAGES, type StatedImages } from '../../facts/stated/stated-images';
 import { releaseOf } from '../../facts/upgrades';
 import { MEMBERS_ANNOTATION, QUORUM } from '../../model/identity/labels';
@@ -21,9 +22,14 @@ export function isQuorum(set: Json, images = NO_STATED_IMAGES): boolean {
  * because the first container is taken to be the server.
  */
 export function mayFormQuorum(set: Json, images = NO_STATED_IMAGES): boolean {
-  const [server] = list(map(map(set.spec).template).spec?.containers);
-  const software = releaseOf(images.knownAs(String(server?.image ?? '')))?.software;
+  const software = serverSoftwareOf(set, images);
   return software?.decides === undefined || software.decides === 'majority' || software.voters !== undefined;
+}
+
+/** The software of the first container, if it is known. */
+export function serverSoftwareOf(set: Json, images = NO_STATED_IMAGES): SoftwareFacts | undefined {
+  const [server] = list(map(map(set.spec).template).spec?.containers);
+  return releaseOf(images.knownAs(String(server?.image ?? '')))?.software;
 }
 
 /** How many members of a quorum vote. */

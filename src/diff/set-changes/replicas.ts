@@ -1,5 +1,7 @@
 import { isQuorum, mayFormQuorum } from './quorum';
 import type { SetChange } from './set-change';
+import { declaredCopies, mayHoldOwnData } from './shards';
+import { copiesOfEachItem } from '../../model/identity/copies';
 import { claimName, podName } from '../../model/identity/names';
 import { tolerated } from '../../model/identity/quorum';
 import { list } from '../../model/values/json';
@@ -23,7 +25,7 @@ export function judgeOrdinals(change: SetChange): Classification {
   return hazard(
     'diff-ordinals-start',
     `pods are replaced by new ones that start empty (added: ${podNames(name, added) ?? 'none'}; removed: ` +
-      `${podNames(name, removed) ?? 'none'})${effectOnClaims(change, removed)}`,
+      `${podNames(name, removed) ?? 'none'})${effectOnData(change, removed)}${effectOnClaims(change, removed)}`,
   );
 }
 
@@ -46,7 +48,7 @@ function judgeScaleUp({ name, old, next, newMembers }: SetChange, from: number):
 export function judgeScaleDown(change: SetChange, from: number, to: number): Classification {
   const { name, old, next, dropsReplicas, isStateless, isOutsideQuorum, members, newMembers } = change;
   const removed = ordinalsOnlyIn(old.spec, next.spec);
-  const what = `removes ${podNames(name, removed) ?? 'pods'}${effectOnClaims(change, removed)}`;
+  const what = `removes ${podNames(name, removed) ?? 'pods'}${effectOnData(change, removed)}${effectOnClaims(change, removed)}`;
   if (dropsReplicas) {
     return hazard(
       'diff-replicas-removed',
@@ -57,7 +59,8 @@ export function judgeScaleDown(change: SetChange, from: number, to: number): Cla
   const podsVote =
     (isQuorum(next, change.images) && !(isStateless && isOutsideQuorum)) || members?.membership.voters !== undefined;
   const keepsPods = to > 0;
-  if (isStateless && !podsVote && !members && keepsPods) {
+  const holdsShards = declaredCopies(change) !== undefined;
+  if (isStateless && !podsVote && !members && !holdsShards && keepsPods) {
     return inPlace('diff-replicas-down', `${what}; the StatefulSet stores no data`);
   }
 
@@ -73,7 +76,9 @@ export function judgeScaleDown(change: SetChange, from: number, to: number): Cla
   if (losesMajority) {
     return hazard('diff-replicas-down', keepsPods ? `${loss}: remove them from the cluster's membership first` : loss);
   }
-  return hazard('diff-replicas-down', what + (keepsPods ? adviceOnMembers(change, podsVote) : ''), 'warning');
+  if (!keepsPods) return hazard('diff-replicas-down', what, 'warning');
+  if (holdsShards) return hazard('diff-replicas-down', what + (podsVote ? adviceOnMembers(change, podsVote) : ''));
+  return hazard('diff-replicas-down', what + adviceOnMembers(change, podsVote), 'warning');
 }
 
 /** The end of a message about a scale-down after which some pods remain. */
@@ -92,6 +97,19 @@ function podNames(set: string, ordinals: readonly number[]): string | undefined 
     () => true,
     (ordinal) => podName(set, ordinal),
   );
+}
+
+/** The part of a message that says what happens to the data of removed pods, while other pods go on serving. */
+function effectOnData(change: SetChange, removed: readonly number[]): string {
+  if (removed.length === 0 || change.next.spec.replicas === 0) return '';
+  const copies = declaredCopies(change);
+  if (copies !== undefined) {
+    const effect = removed.length < copies ? 'some items lose a copy' : 'some items may become unavailable';
+    return `; the pods hold shards with ${copiesOfEachItem(copies)}, so ${effect}: remove one pod at a time, and first move its data to the pods that stay`;
+  }
+  return mayHoldOwnData(change)
+    ? '; data that only the removed pods hold becomes unavailable, so first move it to the pods that stay'
+    : '';
 }
 
 /** The end of a message that says what happens to the PVCs of removed pods. */
