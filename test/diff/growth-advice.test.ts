@@ -12,9 +12,12 @@ describe('when a quorum grows,', () => {
   };
   const adviceOf = (old: Short, next: Short): string[] => compared(old, next).notJudged.map(({ message }) => message);
 
-  test('diff advises adding one member at a time, and keeping the list of the founders', () => {
+  test('diff advises adding one member at a time, and names both kinds of peer list', () => {
     expect(adviceOf(quorum(3, 3), quorum(5, 3))).toEqual([
-      expect.stringMatching(/add one member at a time.*scaling\.md; leave the peer list of the first start as it is/),
+      expect.stringMatching(
+        /add one member at a time.*scaling\.md; if .* only to found the cluster, leave it as it is.*; if the list is its membership/,
+      ),
+      expect.stringMatching(/^this list lacks the new pods db-3, db-4, which get it too; /),
     ]);
   });
 
@@ -24,7 +27,7 @@ describe('when a quorum grows,', () => {
 
   test('diff warns that a list may be that of the founders, if no annotation says so', () => {
     expect(adviceOf(quorum(3), quorum(5))).toContainEqual(
-      expect.stringContaining('leave it as it is if it lists the members of the first start'),
+      expect.stringContaining('if the server reads the list only to found its cluster, leave it as it is'),
     );
   });
 });

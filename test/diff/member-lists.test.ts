@@ -1,5 +1,8 @@
+import { EnvValue } from 'cdk8s-plus-28';
 import { type Short, rendering } from './short-set';
+import { Members, PeerSelection } from '../../src';
 import { compare } from '../../src/diff/pipeline/compare';
+import { db, mistakes, rendered } from '../support';
 
 const listsIn = (old: object[], next: object[]) =>
   compare(old, next, { minor: 37 }).notJudged.filter(({ message }) => message.startsWith('it named every pod'));
@@ -59,5 +62,56 @@ describe('a scale-up', () => {
     expect(listsIn(old, next)).toMatchObject([
       { name: 'db', field: 'StatefulSet app, container server, variable ANY' },
     ]);
+  });
+});
+
+describe('a scale-up of members that bootstrap together', () => {
+  const entriesOf = (from: number, to: number, members?: PeerSelection) => {
+    const [old, next] = [from, to].map((replicas) => {
+      const { chart, workload, container } = db({
+        replicas,
+        members: Members.quorum({ bootstrapTogether: true, bootstrapSize: 3 }),
+      });
+      container.env.addVariable('PEERS', EnvValue.fromValue(workload.peers('{fqdn}:9333', { members })));
+      return Object.values(rendered(chart));
+    });
+    return compare(old, next, { minor: 37 }).notJudged.map(({ message }) => message);
+  };
+
+  test.each([
+    [3, 5, 'pods db-3, db-4, which get it too'],
+    [4, 5, 'pod db-4, which gets it too'],
+  ])(
+    'from %i to %i says which new pods are missing from their list, and names both kinds of server',
+    (from, to, pods) => {
+      expect(entriesOf(from, to)).toContain(
+        `this list lacks the new ${pods}; if the server reads the list only to found its cluster, leave it as it is, ` +
+          'because different lists can form two clusters; if the list is its membership, a pod that is not in it may ' +
+          'crash or run alone, so list all pods with PeerSelection.all()',
+      );
+    },
+  );
+
+  test('says nothing about a list that grows with the pods', () => {
+    expect(entriesOf(3, 5, PeerSelection.all()).join()).not.toContain('this list lacks');
+  });
+
+  test('gets an error from the synth that names both kinds of server, and each way out works', () => {
+    const fivePods = (bootstrapSize?: number, members?: PeerSelection) => {
+      const { workload, container } = db({
+        replicas: 5,
+        members: Members.quorum({ bootstrapTogether: true, bootstrapSize }),
+      });
+      container.env.addVariable('PEERS', EnvValue.fromValue(workload.peers('{fqdn}:9333', { members })));
+      return mistakes(workload);
+    };
+    expect(fivePods()).toMatchObject([
+      {
+        fix: expect.stringMatching(
+          /only to found its cluster.*bootstrapSize: 5.*its membership.*PeerSelection\.all\(\)/,
+        ),
+      },
+    ]);
+    expect([fivePods(3), fivePods(undefined, PeerSelection.all())]).toEqual([[], []]);
   });
 });

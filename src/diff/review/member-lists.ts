@@ -1,20 +1,16 @@
 // A list that named every pod of a StatefulSet usually has to name the new pods too, whatever software reads it.
-import { type Concern, listed } from './concern';
+import { listed } from './concern';
+import { type Text, finderFor, ordinalsIn, range, textsOf } from './named-pods';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
-import { commandLine, mountedFiles, variablesOf } from '../../model/objects/containers/container-inputs';
+import { isDeclared } from '../../model/objects/declared';
 import { needsMajority } from '../../model/objects/servers/server-conditions';
-import type { ContainerView, SetView } from '../../model/objects/set-view';
-import { append } from '../../model/values/collections';
+import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
-import type { ChangePlace } from '../engine/edit';
-import { type Field, fieldIn, itemIn, objectField } from '../engine/field';
+import { membersOf } from '../data/members';
+import { objectField } from '../engine/field';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 
-/** A name that ends in an ordinal, or in a range such as `{0..2}` or MinIO's `{0...3}`. */
-const POD = /(?<![\w.-])([a-z0-9][a-z0-9-]{0,61})-(?:(\d{1,6})|\{(\d{1,4})\.{2,3}(\d{1,4})\})(?![\w-])/g;
-/** What follows the name of a pod in `db-0.service.namespace`. */
-const DOMAIN = /\.[a-z0-9-]{1,63}\.([a-z0-9-]{1,63})/y;
 /** A single pod is mostly named because it is the primary, so it counts as a list only under such a name. */
 const LIST_NAME = /peers|members|servers|nodes|hosts|endpoints|seeds|voters|cluster|quorum/i;
 
@@ -24,19 +20,7 @@ interface ScaleUp {
   readonly object: Json;
 }
 
-type ScaleUpFinder = (name: string, namespace?: string) => ScaleUp | undefined;
-
-/** A variable, a command line or a file of a container. */
-interface Text {
-  /** Stays the same if the text changes. */
-  readonly key: string;
-  readonly name: string;
-  readonly field: Field;
-  readonly place: ChangePlace;
-  readonly value: string;
-}
-
-/** Lists the texts that named every pod of a StatefulSet before its scale-up, and do not name the new pods. */
+/** Lists the texts that name the pods of a StatefulSet, but not those that a scale-up adds. */
 export function reviewMemberLists(renderings: Renderings, results: Results): void {
   const { before, after } = renderings;
   const workloads = renderings.paired.pairs
@@ -50,9 +34,7 @@ export function reviewMemberLists(renderings: Renderings, results: Results): voi
     // A server class writes its own lists.
     if (reader.next.annotations[CLASS_ANNOTATION] !== undefined) continue;
     const oldTexts = new Map(textsOf(reader.old).map((text) => [text.key, text]));
-    // What looks like a namespace may be part of an external name, such as db-0.example.com.
-    const scaleUpOf: ScaleUpFinder = (name, namespace = reader.next.namespace) =>
-      scaleUps.get(`${namespace}/${name}`) ?? scaleUps.get(`${reader.next.namespace}/${name}`);
+    const scaleUpOf = finderFor(reader.next, scaleUps);
     const reported = new Set<ScaleUp>();
     for (const text of textsOf(reader.next)) {
       const earlier = ordinalsIn(oldTexts.get(text.key)?.value ?? '', scaleUpOf);
@@ -60,18 +42,16 @@ export function reviewMemberLists(renderings: Renderings, results: Results): voi
         // The variables are read together last, because each of them may name one pod.
         if (text.name === '' && reported.has(scaleUp)) continue;
         const missing = podsMissingIn(ordinals, scaleUp.next);
-        if (missing.length === 0 || !namedEveryPod(earlier.get(scaleUp), text, scaleUp.old)) continue;
+        if (missing.length === 0) continue;
+        const lacksNewPod = missing.includes(scaleUp.next.podName(scaleUp.next.last));
+        const isOfNewPods = reader === scaleUp && lacksNewPod && isListOfOlderMembers(ordinals, text, scaleUp);
+        if (!isOfNewPods && !namedEveryPod(earlier.get(scaleUp), text, scaleUp.old)) continue;
         reported.add(scaleUp);
-        if (namesFounders(ordinals, scaleUp.next)) continue;
+        if (!isOfNewPods && namesFounders(ordinals, scaleUp.next)) continue;
         const field = reader === scaleUp ? text.field : { ...text.field, ...objectField(reader.object) };
-        results.addConcerns(scaleUp.object, [
-          concernOf(
-            field,
-            { ...text.place, object: after.original(text.place.object) ?? reader.object },
-            missing,
-            scaleUp.next,
-          ),
-        ]);
+        const location = { ...text.place, object: after.original(text.place.object) ?? reader.object };
+        const message = isOfNewPods ? ofNewPods(scaleUp, missing) : ofCompleteList(scaleUp, missing);
+        results.addConcerns(scaleUp.object, [{ topic: 'settings', field, message, location }]);
       }
     }
   }
@@ -82,7 +62,7 @@ function isScaleUp({ old, next }: ScaleUp): boolean {
   return areSets && old.name === next.name && old.replicas > 0 && next.replicas > old.replicas;
 }
 
-/** The list of the first start must stay as it is, because members with different lists can form two clusters. */
+/** Whether a list names exactly the members of the first start. */
 function namesFounders(ordinals: readonly number[], { start, bootstrapSize }: SetView): boolean {
   return (
     bootstrapSize !== undefined &&
@@ -102,55 +82,33 @@ function podsMissingIn(ordinals: readonly number[], set: SetView): string[] {
     .map(set.podName);
 }
 
-/** The ordinals of the pods that a text names, for each StatefulSet that is scaled up. */
-function ordinalsIn(value: string, scaleUpOf: ScaleUpFinder): Map<ScaleUp, number[]> {
-  const found = new Map<ScaleUp, number[]>();
-  for (const match of value.matchAll(POD)) {
-    const [pod, name, ordinal, first = ordinal, last = ordinal] = match;
-    DOMAIN.lastIndex = match.index + pod.length;
-    const scaleUp = scaleUpOf(name, DOMAIN.exec(value)?.[1]);
-    if (scaleUp === undefined) continue;
-    for (const each of range(Number(first), Number(last))) append(found, scaleUp, each);
-  }
-  return found;
+/**
+ * Whether the new pods get a list of the older members. Unless the server is known, the manifests do not show if that
+ * list only founds the cluster or is its membership.
+ */
+function isListOfOlderMembers(ordinals: readonly number[], { name }: Text, { old, next }: ScaleUp): boolean {
+  const count = new Set(ordinals).size;
+  const isList = count > 1 || LIST_NAME.test(name);
+  // Two pods among more are usually seeds. Three may be the founders of a cluster that has grown before.
+  const mayBeFounders = namesFounders(ordinals, next) || (count >= 3 && (next.quorum || next.bootstrapTogether));
+  return isList && mayBeFounders && membersOf(next, old) === undefined;
 }
 
-function range(first: number, last: number): number[] {
-  return Array.from({ length: Math.max(last - first + 1, 0) }, (_, i) => first + i);
+const BOTH_KINDS =
+  'if the server reads the list only to found its cluster, leave it as it is, because different lists can form two clusters; ' +
+  'if the list is its membership, a pod that is not in it may crash or run alone, so list all pods';
+
+function ofNewPods({ old, next }: ScaleUp, missing: readonly string[]): string {
+  const newPods = new Set(range(old.last + 1, next.last).map(next.podName));
+  const absent = missing.filter((pod) => newPods.has(pod));
+  const advice = isDeclared(next) ? `${BOTH_KINDS} with PeerSelection.all()` : BOTH_KINDS;
+  return `this list lacks the new ${absent.length === 1 ? 'pod' : 'pods'} ${listed(absent, 3)}, which ${absent.length === 1 ? 'gets' : 'get'} it too; ${advice}`;
 }
 
-function textsOf(set: SetView): Text[] {
-  return set.containers.flatMap((holder) => textsOfContainer(set, holder));
-}
-
-function textsOfContainer(set: SetView, holder: ContainerView): Text[] {
-  const container: Field = { container: { name: String(holder.container.name), isInit: holder.init } };
-  const text = (name: string, field: Field, { object, path }: ChangePlace, value = ''): Text => ({
-    key: JSON.stringify(field),
-    ...{ name, field, value },
-    place: { object, path },
-  });
-  const variables = variablesOf(set, holder);
-  const words = commandLine(holder).map(({ word }) => word);
-  const inContainer = (key: string): ChangePlace => ({ object: set.object, path: [...holder.path, key] });
-  const line = holder.container.args === undefined ? 'command' : 'args';
-  const options = words.filter((word) => /^-[\w.-]+(=|$)/.test(word)).join(' ');
-  return [
-    ...variables.map((each) => text(each.name, itemIn(container, 'variable', each.name), each, each.value)),
-    text(options || line, fieldIn(container, line), inContainer(line), words.join(' ')),
-    ...mountedFiles(set, holder).map((file) =>
-      text(file.name, fieldIn(container, `file ${file.name}`), file, file.value),
-    ),
-    text('', fieldIn(container, 'env'), inContainer('env'), variables.map(({ value }) => value).join(' ')),
-  ];
-}
-
-function concernOf(field: Field, location: ChangePlace, missing: readonly string[], set: SetView): Concern {
+function ofCompleteList({ next }: ScaleUp, missing: readonly string[]): string {
   const advice =
-    set.quorum || needsMajority(set)
-      ? 'leave it as it is if it lists the members of the first start, because different lists can form two clusters; ' +
-        'otherwise add the new pods one at a time'
+    next.quorum || needsMajority(next)
+      ? `${BOTH_KINDS}, and add them one at a time`
       : 'if it lists the members, add the new pods, or they may run alone or get no clients';
-  const message = `it named every pod before the scale-up, but does not name ${listed(missing, 3)}; ${advice}`;
-  return { topic: 'settings', field, message, location };
+  return `it named every pod before the scale-up, but does not name ${listed(missing, 3)}; ${advice}`;
 }

@@ -142,8 +142,8 @@ function riskOfNewPods(old: SetView, next: SetView): string {
 
 function adviceOnFounders({ bootstrapSize }: SetView, next: SetView): string {
   if (bootstrapSize === undefined) return '';
-  const reason = 'members that start with different lists can form two clusters';
-  return next.bootstrapSize === bootstrapSize
-    ? `; leave the peer list of the first start as it is, because ${reason}`
-    : `; keep bootstrapSize: ${bootstrapSize}, because ${reason}`;
+  const keep = next.bootstrapSize === bootstrapSize ? 'leave it as it is' : `keep bootstrapSize: ${bootstrapSize}`;
+  const ofFounders = `${keep}, because members that start with different lists can form two clusters`;
+  const ofMembers = 'it must name the new pods too, as that of PeerSelection.all() does';
+  return `; if the server reads its peer list only to found the cluster, ${ofFounders}; if the list is its membership, ${ofMembers}`;
 }
