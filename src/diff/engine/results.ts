@@ -32,6 +32,8 @@ export class Results {
   readonly oldPods: OldPods;
   /** How many pods of each restarting StatefulSet are down at the same time. */
   readonly podsDownAtOnce = new Map<SetView, number>();
+  /** The first StatefulSet of each quorum that is lost because its StatefulSets restart together. */
+  readonly restartsWithItsQuorum = new Set<SetView>();
   private readonly procedures = new ProcedureList();
   /** The procedures that move the volumes of renamed StatefulSets, by the old StatefulSet. */
   private readonly volumeMoves = new Map<Json, Procedure>();

@@ -36,6 +36,7 @@ import { reviewDeletionProtection } from '../review/deletion-protection';
 import { reviewMemberLists } from '../review/member-lists';
 import { reviewMissingObjects } from '../review/missing-objects';
 import { reviewNoLongerApplied } from '../review/no-longer-applied';
+import { reviewOverlappingRestarts } from '../review/overlapping-restarts';
 import { reviewOwnEndpoints } from '../review/own-endpoints';
 import { reportOwnParts } from '../review/own-parts';
 import { reviewUnrendered } from '../review/unrendered';
@@ -91,6 +92,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reviewAddedJobs(renderings, results);
   reviewOwnEndpoints(renderings, results);
   reviewMemberLists(renderings, results);
+  reviewOverlappingRestarts(renderings, results);
   reviewMissingObjects(renderings, results);
   reviewDeletionProtection(renderings, results);
   reportRemovedCustomResources(renderings, results);
@@ -139,5 +141,6 @@ function reportSharedQuorums({ after }: Renderings, results: Results): void {
   for (const [set, message] of restartingTogether(after.all.sets, results.podsDownAtOnce)) {
     const change = ofWholeObject(hazard('diff-quorum-restart', message));
     results.add(after.original(set.object), { ...change, path: ['spec', 'template'] });
+    results.restartsWithItsQuorum.add(set);
   }
 }
