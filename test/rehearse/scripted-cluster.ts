@@ -2,6 +2,7 @@
 import { livePod, object } from './fixtures';
 import { type Json, list } from '../../src/model/values/json';
 import { mapSelects } from '../../src/model/values/selector';
+import { isReady } from '../../src/rehearse/checks/live';
 
 const STOP_MILLISECONDS = 2000;
 
@@ -17,6 +18,8 @@ export class ScriptedCluster {
   public onPod?: (pod: Json) => void;
   /** Is told about each object that has gone. */
   public onGone?: (gone: Json) => void;
+  /** Whether an update waits for the pod that it has replaced. Otherwise a test need not make its pods ready. */
+  public updatesOnlyWhileReady = false;
   private serial = 0;
 
   public ofKind(kind: string): Json[] {
@@ -68,6 +71,7 @@ export class ScriptedCluster {
       this.onPod?.(this.find('Pod', name));
     }
     const pods = names.reverse().map((name) => this.find('Pod', name));
+    if (this.updatesOnlyWhileReady && !pods.every(isReady)) return;
     this.delete(pods.find(({ metadata }) => metadata.labels['controller-revision-hash'] !== revision));
   }
 

@@ -23,6 +23,8 @@ import type { ExpectedSet } from '../../rehearse/plan/expected-set';
  * has caught up with any of them for this long.
  */
 const CATCH_UP_SECONDS = 30;
+/** The time that writing a word and reading it back always gets. */
+const LEAST_SECONDS = 10;
 /** A container that is just restarting cannot run a shell either, so one failure proves nothing. */
 const SHELL_TRIES = 3;
 
@@ -101,6 +103,8 @@ export class DataCheck {
         during: this.writersOf.get(holder)?.acknowledged ?? [],
         after: [],
       };
+      // If the pods have used up the time limit, a single attempt would blame one that is only catching up.
+      run.reserve(LEAST_SECONDS);
       const word = await this.write(run, holder).catch(async (error) => {
         throw await this.withAdviceAboutData(error, run, holder, accepted, step);
       });

@@ -2,10 +2,11 @@ import type { Cluster } from './cluster';
 import { pause } from './waiting';
 import { ObjectSet } from '../../model/objects/object-set';
 import type { Json } from '../../model/values/json';
-import { DeadEndTimer, deadEndsIn } from '../../rehearse/checks/dead-ends';
+import { type DeadEnd, DeadEndTimer, deadEndsIn } from '../../rehearse/checks/dead-ends';
 import { LIVE_RESOURCES, type Problem, liveObject, podsOf } from '../../rehearse/checks/live';
 import { type Restart, restartsIn } from '../../rehearse/checks/outcome';
 import { ProbeFailures } from '../../rehearse/checks/probe-failures';
+import { Waits, usualSecondsToStop } from '../../rehearse/checks/waits';
 import { type ObjectName, titleOf } from '../../rehearse/names';
 import type { Version } from '../../rehearse/plan/version';
 import type { Writes } from '../../rehearse/report/report';
@@ -52,6 +53,7 @@ export class StepRun {
   private readonly seenPods = new Map<string, Json>();
   private readonly deadEnds = new DeadEndTimer();
   private readonly probeFailures = new ProbeFailures();
+  private readonly waits = new Waits();
   private lastTold?: string;
 
   /** @param before the cluster at the start of the step */
@@ -107,10 +109,10 @@ export class StepRun {
       // A command that Ctrl-C has ended says nothing about the server.
       this.cluster.signal.throwIfAborted();
       this.pending = problem;
+      this.waits.record(problem, this.live, this.seconds);
       fineSince = problem ? undefined : (fineSince ?? this.seconds);
       if (fineSince !== undefined && this.seconds - fineSince >= lasting) return;
-      // A short time limit must not turn a fault of the test cluster into one of the server.
-      if (problem && this.secondsLeft <= 0) throw endedBy(deadEnds.find(({ isOfSetup }) => isOfSetup) ?? problem, true);
+      if (problem && this.secondsLeft <= 0) throw this.endAtTimeLimit(problem, deadEnds);
       if (problem) {
         this.tell(
           `${titleOf(problem.object)} ${problem.message}`,
@@ -129,7 +131,13 @@ export class StepRun {
 
   untilGone(objects: readonly ObjectName[]): Promise<void> {
     const remaining = () => objects.filter((object) => !this.isGone(object));
-    return this.until(() => remaining().map((object) => ({ object, message: 'is being deleted' })));
+    return this.until(() =>
+      remaining().map((object) => ({
+        object,
+        message: 'is being deleted',
+        usualSeconds: usualSecondsToStop(liveObject(this.live, object)),
+      })),
+    );
   }
 
   /** Raises the time limit if fewer seconds are left. */
@@ -147,6 +155,14 @@ export class StepRun {
     this.limit = Infinity;
     await this.until((live) => (this.seconds < end ? check(live) : []));
     this.limit = this.seconds + secondsLeft;
+  }
+
+  /** A short time limit must turn neither a fault of the test cluster nor a slow step into a fault of the server. */
+  private endAtTimeLimit(problem: Problem, deadEnds: readonly DeadEnd[]): StepEnded {
+    const ofSetup = deadEnds.find(({ isOfSetup }) => isOfSetup);
+    if (deadEnds.length > 0 || !this.waits.isAdvancing) return endedBy(ofSetup ?? problem, true);
+    const message = 'the step had only run out of time, and no pod had taken unusually long';
+    return new StepEnded('not-finished', { message, fix: 'run the rehearsal again with a higher --timeout' }, true);
   }
 
   private tellProbeFailures(): void {

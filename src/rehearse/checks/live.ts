@@ -24,6 +24,8 @@ export interface Problem {
   readonly fix?: string;
   /** Whether the test cluster or the options are at fault, so that the problem says nothing about the server. */
   readonly isOfSetup?: boolean;
+  /** For a state that every healthy server goes through: how many seconds of it are no sign of a fault. */
+  readonly usualSeconds?: number;
   /** What a program has printed, which may contain secrets. */
   readonly output?: { readonly title: string; readonly text: string };
 }

@@ -2,6 +2,7 @@
 import { absentSecrets } from './awaited-secrets';
 import { absentEndpoints, absentPorts } from './endpoints';
 import { type Problem, containerStatuses, isReady, isStopping, liveObject, podsOf } from './live';
+import { USUAL_SECONDS, usualSecondsToStop } from './waits';
 import { REVISION_LABEL } from '../../model/identity/labels';
 import { hasCondition } from '../../model/objects/conditions';
 import type { ObjectSet } from '../../model/objects/object-set';
@@ -19,15 +20,24 @@ export function pendingIn(version: Version, live: ObjectSet): Problem[] {
     ...sets.flatMap((set) => absentPods(set, live)),
     ...sets.flatMap((set) => unfinishedUpdate(set, live)),
     ...sets.flatMap((set) => surplusPods(set, live)),
-    ...sets.flatMap((set) => absentEndpoints(set, live)),
+    ...sets.flatMap((set) => absentEndpoints(set, live)).map(asUsual),
     ...absentPorts(version, live),
-    ...deployments.flatMap((deployment) => unavailableDeployment(deployment, live)),
-    ...applied.ofKind('Job').flatMap((job) => unfinishedJob(job, live)),
+    ...deployments.flatMap((deployment) => unavailableDeployment(deployment, live)).map(asUsual),
+    ...applied
+      .ofKind('Job')
+      .flatMap((job) => unfinishedJob(job, live))
+      .map(asUsual),
   ];
 }
 
+function asUsual(problem: Problem): Problem {
+  return { ...problem, usualSeconds: USUAL_SECONDS };
+}
+
 export function remainingPods(sets: readonly ExpectedSet[], live: ObjectSet): Problem[] {
-  return sets.flatMap((set) => podsOf(live, set)).map((pod) => ({ object: nameOf(pod), message: 'has not stopped' }));
+  return sets
+    .flatMap((set) => podsOf(live, set))
+    .map((pod) => ({ object: nameOf(pod), message: 'has not stopped', usualSeconds: usualSecondsToStop(pod) }));
 }
 
 /** Until the controller has read a changed StatefulSet, its status describes the old one. */
@@ -36,7 +46,7 @@ export function unreadChanges(sets: readonly ExpectedSet[], live: ObjectSet): Pr
     object !== undefined && object.status?.observedGeneration >= object.metadata.generation;
   return sets
     .filter((set) => !isRead(liveObject(live, set)))
-    .map((set) => ({ object: set, message: 'has a change that its controller has not seen yet' }));
+    .map((set) => asUsual({ object: set, message: 'has a change that its controller has not seen yet' }));
 }
 
 export function isOutdated(pod: ExpectedPod, set: ExpectedSet, live: ObjectSet): boolean {
@@ -47,12 +57,23 @@ export function isOutdated(pod: ExpectedPod, set: ExpectedSet, live: ObjectSet):
 export function unreadyPods({ pods }: Pick<ExpectedSet, 'pods'>, live: ObjectSet): Problem[] {
   return pods.flatMap((object) => {
     const pod = liveObject(live, object);
-    return pod === undefined || isReady(pod) ? [] : [{ object, message: whyUnready(pod) }];
+    return pod === undefined || isReady(pod)
+      ? []
+      : [{ object, message: whyUnready(pod), usualSeconds: usualSecondsOf(pod) }];
   });
 }
 
 export function absentPods({ pods }: Pick<ExpectedSet, 'pods'>, live: ObjectSet): Problem[] {
-  return pods.filter((pod) => !liveObject(live, pod)).map((object) => ({ object, message: 'has not been created' }));
+  return pods
+    .filter((pod) => !liveObject(live, pod))
+    .map((object) => asUsual({ object, message: 'has not been created' }));
+}
+
+/** A container that has restarted and is still not ready is more than slow. */
+function usualSecondsOf(unreadyPod: Json): number | undefined {
+  if (isStopping(unreadyPod)) return usualSecondsToStop(unreadyPod);
+  const hasCrashed = containerStatuses(unreadyPod).some(({ ready, restartCount }) => !ready && restartCount > 0);
+  return hasCrashed ? undefined : USUAL_SECONDS;
 }
 
 function whyUnready(pod: Json): string {
@@ -70,7 +91,10 @@ function whyUnready(pod: Json): string {
 
 function unfinishedUpdate(set: ExpectedSet, live: ObjectSet): Problem[] {
   const outdated = set.updatedPods.filter((pod) => isOutdated(pod, set, live));
-  return [...unreadChanges([set], live), ...outdated.map((object) => ({ object, message: 'has not been replaced' }))];
+  return [
+    ...unreadChanges([set], live),
+    ...outdated.map((object) => asUsual({ object, message: 'has not been replaced' })),
+  ];
 }
 
 function surplusPods(set: ExpectedSet, live: ObjectSet): Problem[] {

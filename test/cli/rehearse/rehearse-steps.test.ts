@@ -337,7 +337,7 @@ describe('the stop of all pods', () => {
         onPod?.(pod);
         if (pod.metadata.name === 'db-1' && kubectl.words.length > 0) pod.status.conditions.pop();
       };
-      const { message, fix = '' } = (await stop(HARD)).failure!;
+      const { message, fix = '' } = (await stop({ ...HARD, timeout: '60' })).failure!;
       expect([message, fix.includes('a stale first pod')]).toEqual(['is running, but not ready', isStale]);
     },
   );
@@ -665,4 +665,86 @@ describe('a Secret that a named Job may create', () => {
     expect([status, failure!.timedOut]).toEqual([2, false]);
     expect(failure!.fix).toMatch(/^pass --with test-login.yaml/);
   });
+});
+
+describe('a step that reaches its time limit', () => {
+  /** Lets each pod of the rolling restart need so many seconds until it is ready. */
+  function restartTakes(secondsOf: (pod: string) => number, restartCount = 0): void {
+    const started = new Set<string>();
+    kubectl.cluster.updatesOnlyWhileReady = true;
+    kubectl.cluster.onPod = ({ metadata: { name }, status }) => {
+      if (!started.has(name)) return void started.add(name);
+      const [ready, container] = [status.conditions.at(-1), status.containerStatuses[0]];
+      Object.assign(container, { ready: false, restartCount });
+      ready.status = 'False';
+      setTimeout(() => ([ready.status, container.ready] = ['True', true]), secondsOf(name) * 1000);
+    };
+  }
+  const restart = (timeout: string) => rehearse({ ...only('rolling-restart'), timeout });
+
+  test.each([
+    ['the pods need 70 seconds each', 70, '60', 1],
+    ['the first pod has just been created', 35, '20', 2],
+    ['the last pod is younger than the others were', 70, '200', 2],
+  ])('when %s gives the exit code that fits what is known', async (_, seconds, timeout, status) => {
+    restartTakes(() => seconds);
+    expect((await restart(timeout)).status).toBe(status);
+  });
+
+  test('says that it has only run out of time, and names no pod', async () => {
+    restartTakes(() => 35);
+    const { result, failure, text } = await restart('100');
+    expect([result, failure!.timedOut, failure!.object, failure!.excerpts]).toEqual([
+      'not-finished',
+      true,
+      undefined,
+      [],
+    ]);
+    expect(text).toContain(
+      'At the time limit of the step "rolling restart", the step had only run out of time, and no pod had taken unusually long.\n' +
+        '  Advice: run the rehearsal again with a higher --timeout.',
+    );
+  });
+
+  test('still has time to read the words back if the pods were ready only just before it', async () => {
+    let isCatchingUp = false;
+    const { read } = kubectl;
+    kubectl.cluster.onPod = ({ status }) => {
+      const ready = status.conditions.pop();
+      setTimeout(() => status.conditions.push(ready), 14_000);
+      isCatchingUp = true;
+      setTimeout(() => (isCatchingUp = false), 24_000);
+    };
+    kubectl.read = (...args) => (isCatchingUp ? [] : read(...args));
+    expect((await rehearse({ ...DATA, ...only() })).status).toBe(0);
+  });
+
+  test('still blames a pod that takes much longer than the others', async () => {
+    restartTakes((pod) => (pod === 'db-0' ? 1000 : 35));
+    const { status, failure } = await restart('200');
+    expect([status, failure!.object!.name, failure!.message]).toEqual([1, 'db-0', 'is running, but not ready']);
+  });
+
+  test('still blames a young pod whose container has crashed', async () => {
+    restartTakes(() => 35, 1);
+    const { status, failure } = await restart('20');
+    expect([status, failure!.message]).toEqual([1, 'is not ready, and has restarted its container server']);
+  });
+});
+
+test('a scale-up fails in the step "update" if the new members crash', async () => {
+  kubectl.cluster.onPod = ({ metadata, status }) => {
+    if (!['db-3', 'db-4'].includes(metadata.name)) return;
+    status.conditions.pop();
+    const lastState = { terminated: { exitCode: 255 } };
+    const state = { waiting: { reason: 'CrashLoopBackOff' } };
+    status.containerStatuses = [{ name: 'server', ready: false, restartCount: 4, state, lastState }];
+  };
+  const { status, failure } = await rehearse(only(), APP, [statefulSet({ spec: { replicas: 5 } }), HEADLESS]);
+  expect([status, failure!.step, failure!.object!.name, failure!.message]).toEqual([
+    1,
+    'update',
+    'db-3',
+    'has a container server that ends again and again, the last time with exit code 255',
+  ]);
 });
