@@ -41,6 +41,8 @@ import { redisReplication, redisPartialCopy } from '../servers/redis/replication
 import { statedImage } from '../servers/redis/stated-image';
 import { redisUpkeep } from '../servers/redis/upkeep';
 import { REDIS_7 } from '../servers/redis/version-7';
+import { seaweedMoreMasters } from '../servers/seaweedfs/more-masters';
+import { seaweedShards } from '../servers/seaweedfs/shards';
 import { vaultCluster } from '../servers/vault/cluster';
 import { serverAlerts } from '../topics/alerts/server-alerts';
 import { defaultDeny } from '../topics/backups/default-deny';
@@ -92,6 +94,8 @@ export const SYSTEMS: readonly Scenario[] = [
   mongoDbReplicaSet,
   glusterVolume,
   garageCluster,
+  seaweedShards,
+  seaweedMoreMasters,
   vaultCluster,
   ...STORED_ADDRESSES,
   rabbitMqCluster,
