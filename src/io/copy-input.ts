@@ -1,12 +1,12 @@
 /**
  * Copies the lists and plain objects in an argument of a public constructor or method, so that the caller may reuse or
- * change them afterwards. Constructs, tokens, lazy values and other instances of a class in it stay references.
+ * change them afterwards. Constructs, tokens, lazy values and other instances of a class in it stay references, unless
+ * the class is the user's own and has getters.
  */
 export function copyInput<T>(input: T): T {
   if (typeof input !== 'object' || input === null || isResolvedLater(input)) return input;
   // The argument itself may have a callback, or be an instance of a class that implements the interface of the props.
-  const copy = copyOf(input, new Map());
-  return isPlainObject(input) ? copy : Object.setPrototypeOf(copy, Object.getPrototypeOf(input));
+  return copyOf(input, new Map());
 }
 
 function isResolvedLater({ resolve, produce }: { resolve?: unknown; produce?: unknown }): boolean {
@@ -19,16 +19,35 @@ type Data = Record<string, unknown>;
 function copyOf(original: any, copies: Map<object, unknown>): any {
   const copy = Array.isArray(original) ? [...original] : { ...original };
   copies.set(original, copy);
-  for (const key in original) {
-    const value = original[key];
-    copy[key] = isData(value) ? (copies.get(value) ?? copyOf(value, copies)) : value;
-  }
-  return copy;
+  const copied = (value: unknown): unknown => (isData(value) ? (copies.get(value) ?? copyOf(value, copies)) : value);
+  for (const key in original) copy[key] = copied(original[key]);
+  if (Array.isArray(original) || isPlainObject(original)) return copy;
+  // A spread would lose the getters of the class, and they could not read the private fields of a copy.
+  for (const key of gettersOf(original)) copy[key] = copied(original[key]);
+  return Object.setPrototypeOf(copy, Object.getPrototypeOf(original));
+}
+
+/** The names of the getters that an object has from its class and the classes above that. */
+function gettersOf(instance: object): string[] {
+  if (isPlainObject(instance)) return [];
+  const prototype = Object.getPrototypeOf(instance);
+  const getters = Object.entries(Object.getOwnPropertyDescriptors(prototype)).filter(([, { get }]) => get);
+  return [...getters.map(([name]) => name), ...gettersOf(prototype)];
+}
+
+/** jsii marks the classes of cdk8s, cdk8s-plus and this library with it. */
+const OF_LIBRARY = Symbol.for('jsii.rtti');
+
+/** Whether a value is an instance of a class with which the user implements nested options, such as `workload`. */
+function isOptionsWithGetters(value: any): boolean {
+  if (typeof value !== 'object' || value === null || value.constructor?.[OF_LIBRARY] !== undefined) return false;
+  const isBuiltIn = Object.prototype.toString.call(value) !== '[object Object]';
+  return !isBuiltIn && !isResolvedLater(value) && !('node' in value) && gettersOf(value).length > 0;
 }
 
 /** An object with a method implements an interface, as a token does, or a class that is written in Python. */
 function isData(value: unknown): value is object {
-  if (!isPlainObject(value)) return Array.isArray(value);
+  if (!isPlainObject(value)) return Array.isArray(value) || isOptionsWithGetters(value);
   return !Object.getOwnPropertyNames(value).some((name) => typeof value[name] === 'function');
 }
 

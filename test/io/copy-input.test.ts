@@ -1,4 +1,5 @@
-import { Lazy, Size } from 'cdk8s';
+import { Lazy, Size, Testing } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import { copyInput } from '../../src/io/copy-input';
 
 describe('copyInput', () => {
@@ -27,6 +28,14 @@ describe('copyInput', () => {
   test('keeps an object whose methods are not enumerable, as jsii creates them for Python', () => {
     const peer = Object.defineProperty({}, 'toNetworkPolicyPeerConfig', { value: () => ({}) });
     expect(copyInput({ peer }).peer).toBe(peer);
+  });
+
+  test.each([
+    ['a container of cdk8s-plus', new kplus.Container({ image: 'example/db:1' })],
+    ['a construct', Testing.chart()],
+    ['a Map', new Map()],
+  ])('keeps %s inside the argument, although its class has getters', (_, value) => {
+    expect(copyInput({ value }).value).toBe(value);
   });
 
   test('copies props that have a callback', () => {

@@ -35,6 +35,35 @@ function scramble(input: any): void {
 /** Marks a value as an input of the library. */
 type Given = <T>(input: T) => T;
 
+/** Turns options into an instance of a class whose getters read a private field. Maps of names and labels stay. */
+function withGetters(input: any): any {
+  class Options {
+    readonly #values = input;
+    static {
+      for (const key of Object.keys(input)) {
+        const get = function (this: Options) {
+          return NESTED_OPTIONS.includes(key) ? withGetters(this.#values[key]) : this.#values[key];
+        };
+        Object.defineProperty(Options.prototype, key, { get });
+      }
+    }
+  }
+  return input.constructor === Object ? new Options() : input;
+}
+
+const NESTED_OPTIONS = [
+  'workload',
+  'backup',
+  'verifyPod',
+  'restorePod',
+  'metadata',
+  'podMetadata',
+  'resources',
+  'memory',
+  'securityContext',
+  'capabilities',
+];
+
 function expectCopies(program: (scope: Chart, given: Given) => void): void {
   const manifestsOf = (afterwards: (inputs: unknown[]) => void): string => {
     const scope = chart();
@@ -43,10 +72,14 @@ function expectCopies(program: (scope: Chart, given: Given) => void): void {
     afterwards(inputs);
     return yaml(scope);
   };
-  expect(manifestsOf(scramble)).toBe(manifestsOf(() => undefined));
+  const expected = manifestsOf(() => undefined);
+  expect(manifestsOf(scramble)).toBe(expected);
+  const ofGetters = chart();
+  program(ofGetters, withGetters);
+  expect(yaml(ofGetters)).toBe(expected);
 }
 
-describe('changing every input after its call leaves the manifests as they are', () => {
+describe('the manifests stay as they are if every input changes after its call, or has getters', () => {
   const expectSameOutcome = (choices: readonly Choice[]): void => {
     const declared = declare(choices);
     scramble(declared.given);
@@ -61,8 +94,9 @@ describe('changing every input after its call leaves the manifests as they are',
 
   test('for containers, volumes and spread constraints', () => {
     expectCopies((scope, given) => {
-      const container = (name: string): kplus.ContainerProps =>
+      const container = (name: string, more: object = {}): kplus.ContainerProps =>
         given({
+          ...more,
           name,
           image: 'example/db:1',
           command: ['serve'],
@@ -83,7 +117,7 @@ describe('changing every input after its call leaves the manifests as they are',
       const workload = new StatefulWorkload(scope, 'db', props);
       workload.addContainer(container('proxy'));
       workload.addInitContainer(container('prepare'));
-      workload.addJob('setup', given({ ...container('job'), initContainers: [container('before-job')] }));
+      workload.addJob('setup', container('job', { initContainers: [container('before-job')] }));
     });
   });
 
@@ -97,11 +131,11 @@ describe('changing every input after its call leaves the manifests as they are',
   sampledTest.each(SERVER_NAMES)('for the props and the methods that %s shares with all servers', (name) => {
     expectCopies((scope, given) => {
       const props = {
-        resources: { memory: { limit: Size.gibibytes(4) } },
+        resources: given({ memory: { limit: Size.gibibytes(4) } }),
         metrics: Metrics.podMonitor(given({ labels: { team: 'a' } })),
-        workload: { nodeSelector: { disk: 'ssd' }, podMetadata: { annotations: { a: 'b' } } },
+        workload: given({ nodeSelector: { disk: 'ssd' }, podMetadata: { annotations: { a: 'b' } } }),
       };
-      const server = declaredServer(scope, name, given(props));
+      const server = declaredServer(scope, name, props);
       const client = new kplus.Deployment(scope, 'App', { containers: [{ image: 'app:1' }] });
       server.connect(client, given({ containers: [client.containers[0]] }));
     });
@@ -144,6 +178,26 @@ describe('changing every input after its call leaves the manifests as they are',
       server.restrictNetwork(given({ clients: [peer], bucket: [peer], restoreSource: [peer] }));
     });
   });
+});
+
+test('a workload has the replicas and the protection that the getters of its props, and of their base class, return', () => {
+  class Protected {
+    public get preventDeletion(): boolean {
+      return true;
+    }
+  }
+  class Production extends Protected {
+    readonly #zones = ['a', 'b', 'c'];
+    public readonly runAs = 999;
+    public readonly containers = [{ image: 'example/db:1' }];
+    public get replicas(): number {
+      return this.#zones.length;
+    }
+  }
+  const scope = chart();
+  new StatefulWorkload(scope, 'db', new Production());
+  expect(set(scope).spec.replicas).toBe(3);
+  expect(Object.values(rendered(scope)).map(({ kind }) => kind)).toContain('ValidatingAdmissionPolicy');
 });
 
 test('props that are reused for a larger workload leave the earlier one as it was', () => {
