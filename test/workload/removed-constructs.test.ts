@@ -188,14 +188,15 @@ test('in an app with thousands of constructs, each workload is judged by its own
 });
 
 describe('PlatformDefaults that are added after a removal', () => {
-  test.each(['chart', 'app'])('to the %s get a warning, and change no claim template', (place) => {
+  test.each(['chart', 'app'])('to the %s reach the next workload', (place) => {
     const scope = chart();
     PlatformDefaults.of(scope).add({ priorityClassName: 'high' });
     db({}, scope);
     scope.node.tryRemoveChild('db');
     PlatformDefaults.of(place === 'app' ? App.of(scope) : scope).add({ storageClassName: 'fast' });
-    expect(mistakes(db({}, scope).workload)).toMatchObject([{ severity: 'warning', path: 'PlatformDefaults' }]);
-    expect(JSON.stringify(rendered(scope))).not.toContain('fast');
+    expect(mistakes(db({}, scope).workload)).toEqual([]);
+    const { volumeClaimTemplates, template } = rendered(scope)['StatefulSet/db'].spec;
+    expect([volumeClaimTemplates[0].spec.storageClassName, template.spec.priorityClassName]).toEqual(['fast', 'high']);
   });
 
   test('apply without a warning if they are the first ones', () => {

@@ -8,7 +8,7 @@ import { isDnsSubdomain } from '../../model/identity/dns-names';
 import { MAX_NAME, nameFromId } from '../../model/identity/names';
 import { majority } from '../../model/identity/quorum';
 import { withDefaultMetadata } from '../defaults/metadata';
-import { defaultsOf, missedDefaults } from '../defaults/scopes';
+import { defaultsOf } from '../defaults/scopes';
 import { Members } from '../identity/members';
 import { checkedProps } from '../props/prop-table';
 import { settings } from '../stages/cluster-settings';
@@ -101,7 +101,7 @@ export class PodDisruptionBudget extends PlainObject {
     const ofMembers = checkedProps({ members: props.members }).problems.filter(
       ({ field }) => field === 'members' || field === 'members.copies',
     );
-    declaration.checkAtSynth(() => [...this.#shape(), ...this.#arithmetic(), ...missedDefaults(this), ...ofMembers]);
+    declaration.checkAtSynth(() => [...this.#shape(), ...this.#arithmetic(), ...ofMembers]);
     withDefaultMetadata(this, defaultsOf(scope));
     Registry.of(this).add(this);
   }

@@ -13,7 +13,7 @@ import { addBudget, budgetProblems } from '../budget/budget';
 import { claimsElsewhere } from '../claims/claims-elsewhere';
 import { MemberClaims } from '../claims/member-claims';
 import { withDefaultMetadata } from '../defaults/metadata';
-import { type Defaults, defaultsOf, missedDefaults } from '../defaults/scopes';
+import { type Defaults, defaultsOf } from '../defaults/scopes';
 import { memberSelectorCheck } from '../defaults/selected-by-defaults';
 import { defaultNamespaceProblems } from '../identity/default-namespace';
 import { missedZoneProblems } from '../identity/dns-zones';
@@ -157,7 +157,6 @@ export class WorkloadInternals {
 
     declaration.report(...ofCluster, ...accepted.problems, ...recreateProblems(props.updatePolicy, target), ...ofName);
     declaration.report(
-      ...missedDefaults(workload.node.scope!),
       ...labelProblems(this.labels),
       ...ignoredOptions(props),
     );
