@@ -1,5 +1,5 @@
 /* eslint-disable @typescript-eslint/no-require-imports -- an import would load this module with the library */
-import type * as YamlStrings from './yaml-strings';
+import type * as StatedVersion from './stated-version';
 
 // Loading modules is a large part of a small synth, and most apps read no YAML.
-export const yamlStrings = (): typeof YamlStrings => require('./yaml-strings');
+export const versionReader = (): typeof StatedVersion => require('./stated-version');

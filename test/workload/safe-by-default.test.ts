@@ -210,6 +210,26 @@ describe('kubernetesVersion in the settings file', () => {
     expect(refusal(db({ updatePolicy: UpdatePolicy.recreate() }).chart)).toContain('only from Kubernetes 1.38 on');
   });
 
+  test.each([
+    ['a list whose bracket closes at the start of a line', "'1.27'\ndisable: [\n  pdb-present,\n]"],
+    ['a reason that continues at the indentation of its key', "'1.27'\nacceptedHazards:\n  a: 'one\n  two'"],
+    ['a final ---', "'1.27'\n---"],
+  ])('is read from a file with %s', (_, rest) => {
+    write(rest);
+    expect(hasOrdinal(db().chart)).toBe(false);
+  });
+
+  test('names the file and the line if the file is not YAML', () => {
+    write("'1.27'\ndisable: a: b");
+    expect(() => db()).toThrow(/^\.cdk8s-stateful\.yaml:2: .*cannot read kubernetesVersion/);
+  });
+
+  test('refuses aliases that multiply', () => {
+    const levels = Array.from({ length: 12 }, (_, i) => `a${i + 1}: &a${i + 1} [${Array(9).fill(`*a${i}`)}]`);
+    writeFileSync(join(folder, '.cdk8s-stateful.yaml'), ['a0: &a0 x', ...levels, 'kubernetesVersion: *a12'].join('\n'));
+    expect(() => db()).toThrow(/^\.cdk8s-stateful\.yaml:\d+: .*alias/);
+  });
+
   test('fails the synth if it is not a version', () => {
     write('newest');
     expect(refusal(db().chart)).toMatch(/"newest" is not valid.*\.cdk8s-stateful\.yaml/);

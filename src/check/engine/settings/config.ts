@@ -4,6 +4,7 @@ import { DEFAULT_SETTINGS, SettingPlace, Settings, Suppression } from './setting
 import { PLATFORM_CHOICES, type Platform, isPlatform } from '../../../model/objects/completion/platform';
 import { type StatedImages, readImages } from '../../../model/objects/images/stated-images';
 import { type FieldPath, type Json, formatPath } from '../../../model/values/json';
+import { asWritten } from '../../../model/yaml/as-written';
 import { Unreadable } from '../../../model/yaml/input-problem';
 import { Locator } from '../../../model/yaml/locate';
 import { readDocument } from '../../../model/yaml/read-document';
@@ -124,7 +125,7 @@ class ConfigReader {
       }
     }
     const { clusterDomain, closedWorld, hideValues, recreatesJobs } = config;
-    const kubernetesVersion = this.asWritten(['kubernetesVersion'], config.kubernetesVersion);
+    const kubernetesVersion = asWritten(this.text, ['kubernetesVersion'], config.kubernetesVersion);
     const minor = kubernetesVersion === undefined ? undefined : parseMinor(kubernetesVersion);
     if (kubernetesVersion !== undefined && minor === undefined) {
       this.problem(
@@ -173,13 +174,6 @@ class ConfigReader {
         this.problem(['allowUnbuilt', ...path], message, fix),
       ),
     };
-  }
-
-  /** Returns a number as the string that is written in the file, because YAML parses 1.30 as 1.3. */
-  private asWritten(path: FieldPath, value: Json): Json {
-    if (typeof value !== 'number') return value;
-    const digits = /^[\d.]+/.exec(this.text.slice(this.locator!.offset(path)))?.[0];
-    return Number(digits) === value ? digits : value;
   }
 
   private images(setting: Json): StatedImages {
