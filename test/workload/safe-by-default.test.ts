@@ -98,6 +98,47 @@ test.each<[StatefulWorkloadProps, boolean, string[]]>([
   expect(ruleIds(workload)).toEqual(errors);
 });
 
+describe('a PVC of cdk8s-plus that pods without fsGroup write to', () => {
+  const { READ_WRITE_ONCE, READ_WRITE_MANY } = kplus.PersistentVolumeAccessMode;
+
+  function writingTo(accessMode: kplus.PersistentVolumeAccessMode) {
+    const scope = chart();
+    const workload = new StatefulWorkload(scope, 'db', { securityContext: { user: 1000 } });
+    const claim = new kplus.PersistentVolumeClaim(scope, 'claim', {
+      storage: Size.gibibytes(1),
+      accessModes: [accessMode],
+    });
+    const volume = kplus.Volume.fromPersistentVolumeClaim(scope, 'volume', claim);
+    workload.addContainer({ image: 'example/db:1' }).mount('/data', volume);
+    return { workload, volume };
+  }
+  const ofGroup = (workload: StatefulWorkload) => verdicts(workload).filter((each) => each.endsWith('fs-group-set'));
+
+  test.each([
+    [READ_WRITE_ONCE, 'error'],
+    [READ_WRITE_MANY, 'warning'],
+  ])('gets, with %s, the severity %s', (accessMode, severity) => {
+    expect(ofGroup(writingTo(accessMode).workload)).toEqual([`${severity} fs-group-set`]);
+  });
+
+  test.each([
+    [0, false, []],
+    [0, true, ['error fs-group-set']],
+    [1000, false, ['error fs-group-set']],
+  ])(
+    'gets, if an init container mounts it as user %d with readOnly: %s, the findings %j',
+    (user, readOnly, expected) => {
+      const { workload, volume } = writingTo(READ_WRITE_ONCE);
+      const securityContext = { user, ensureNonRoot: user > 0, capabilities: { add: [kplus.Capability.CHOWN] } };
+      const command = ['chown', '1000', '/data'];
+      workload
+        .addInitContainer({ image: 'busybox:1.37', command, securityContext })
+        .mount('/data', volume, { readOnly });
+      expect(ofGroup(workload)).toEqual(expected);
+    },
+  );
+});
+
 test.each([
   [PodDefaults.recommended(), true, 1000],
   [PodDefaults.none(), false, 1000],

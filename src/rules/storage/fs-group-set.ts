@@ -30,10 +30,7 @@ export const fsGroupSet: Rule = {
             claims.has(name) && map(claims.get(name)?.spec).volumeMode !== 'Block' && mount.readOnly !== true,
         )
         .map(({ name }) => name);
-    // An init container that runs as root and mounts the PVC can change the owner of the volume.
-    const handedOver = new Set(
-      set.containers.filter((holder) => holder.init && !holder.sidecar && !nonRoot(set, holder)).flatMap(written),
-    );
+    const handedOver = volumesOfRootInit(set);
     const writers = set.containers.flatMap((holder) => {
       const volume = nonRoot(set, holder) ? written(holder).find((claim) => !handedOver.has(claim)) : undefined;
       return volume === undefined ? [] : { holder, volume };
@@ -58,6 +55,13 @@ export const fsGroupSet: Rule = {
     });
   },
 };
+
+/** The volumes that an init container can write to as root, so that it can change their owner. */
+export function volumesOfRootInit(set: SetView): Set<string> {
+  const asRoot = set.containers.filter((holder) => holder.init && !holder.sidecar && !nonRoot(set, holder));
+  const writable = asRoot.flatMap(mountsOf).filter(({ mount }) => mount.readOnly !== true);
+  return new Set(writable.map(({ name }) => name));
+}
 
 /** Whether the manifest or the image says that a container does not run as root. */
 function nonRoot(set: SetView, holder: ContainerView): boolean {

@@ -156,10 +156,7 @@ export class WorkloadInternals {
     protect(props, { workload, declaration, make, namespace: this.namespace.ask(), claims: () => this.pod.claimNames });
 
     declaration.report(...ofCluster, ...accepted.problems, ...recreateProblems(props.updatePolicy, target), ...ofName);
-    declaration.report(
-      ...labelProblems(this.labels),
-      ...ignoredOptions(props),
-    );
+    declaration.report(...labelProblems(this.labels), ...ignoredOptions(props));
     declaration.checkAtSynth((view) => this.problems(view), ...accepted.tokenChecks);
     if (defaults.podLabels) {
       declaration.checkAtSynth(memberSelectorCheck(workload, defaults.podLabels, this.labels.ofPods));
@@ -267,6 +264,10 @@ export class WorkloadInternals {
     const hasDefaultToken = level !== 'none' && props.automountServiceAccountToken === undefined;
     // A role that is bound to the default ServiceAccount is meant for other pods, not for those of a server class.
     const needsNoApi = props._ofServer && props.serviceAccount === undefined;
+    const isShared = (name: string): boolean => {
+      const claim = view.find(workload, 'PersistentVolumeClaim', { namespace: set.object.metadata.namespace, name });
+      return claim?.spec?.accessModes?.includes('ReadWriteMany') === true;
+    };
     const ofOmissions = [
       ...(level === 'restricted' ? this.userProblems(set, view) : []),
       ...defaultNamespaceProblems(set.object, this.objects, view),
@@ -278,7 +279,9 @@ export class WorkloadInternals {
       ...(use.needsShell ? unexpandedInPod(set) : []),
       ...ownNameProblems(set, use),
       ...this.services.unstatedMeshProblems(set, view),
-      ...(level === 'restricted' && !props._ofServer ? missingFsGroupProblems(set, this.declaration.target) : []),
+      ...(level === 'restricted' && !props._ofServer
+        ? missingFsGroupProblems(set, this.declaration.target, isShared)
+        : []),
       ...ofOmissions.map((problem) => ({ ...problem, yieldsToRule: true })),
     ];
   }
