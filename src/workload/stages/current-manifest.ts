@@ -1,4 +1,6 @@
 import type { ApiObject } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import { hasCustomResolvers, withUnresolvedContainers } from './spared-resolvers';
 import { type Json, isMap, list, text } from '../../model/values/json';
 
 /** An API object of one of our constructs. Its `toJson()` returns only what the rules have judged. */
@@ -14,12 +16,15 @@ export function isJudged(object: ApiObject): object is JudgedObject {
 /** The manifest that an object has now, with its JSON patches. This runs no rules and does not change a later synth. */
 export function currentManifest(object: ApiObject): Json {
   if (isJudged(object)) return object._render();
-  const owner = object.node.scope as { spread?: unknown } | undefined;
-  if (owner?.spread !== true || !('podMetadata' in owner)) return object.toJson();
+  const owner: IConstruct & { spread?: unknown } = object.node.scope!;
+  const isOfPlusWorkload = 'podMetadata' in owner && owner.node.defaultChild === object;
+  if (!isOfPlusWorkload) return object.toJson();
+  const render = (): Json => (hasCustomResolvers(object) ? withUnresolvedContainers(object) : object.toJson());
+  if (owner.spread !== true) return render();
   // A cdk8s-plus workload with `spread` adds two more affinity terms to itself each time that it is rendered.
   owner.spread = false;
   try {
-    return withoutAffinity(object.toJson());
+    return withoutAffinity(render());
   } finally {
     owner.spread = true;
   }

@@ -1,6 +1,7 @@
-import { ApiObject, ApiObjectMetadata, App, JsonPatch, Lazy } from 'cdk8s';
+import { ApiObject, ApiObjectMetadata, JsonPatch, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { Registry } from './registry';
+import { hasCustomResolvers } from './spared-resolvers';
 import { maskedPatch } from '../../model/secrets';
 import { plain } from '../values/plain';
 
@@ -56,7 +57,7 @@ export class PlainObject extends ApiObject {
   public _render(): any {
     // Custom resolvers must see every value, so cdk8s has to render. Without them, the faster plain() gives the same
     // result.
-    if (App.of(this).resolvers.length > BUILT_IN_RESOLVERS) return super.toJson();
+    if (hasCustomResolvers(this)) return super.toJson();
     const sorted = !process.env.CDK8S_DISABLE_SORT;
     const json = {
       apiVersion: this.apiVersion,
@@ -78,8 +79,6 @@ export function patched(json: any, op: JsonPatch): any {
     );
   }
 }
-
-const BUILT_IN_RESOLVERS = 3;
 
 function bodyField(kind: string): string {
   return kind === 'ConfigMap' ? 'data' : 'spec';
