@@ -389,7 +389,7 @@ describe("a connection URL's password that is in a Secret of the same cdk8s app"
     },
   );
 
-  sampledTest.each(["azAZ09-._~=!*'()", '${PASSWORD}', '<path:shop#password>', 'ENC[AES256_GCM,data:a/b]'])(
+  sampledTest.each(["azAZ09-._~=!*'()", '${PASSWORD}', '$DB_PASSWORD', '<path:shop#password>', 'ENC[AES256_GCM,data:a/b]'])(
     'gets no error if it is URL-safe or a placeholder, such as %s',
     (password) => expect(withSecret({ stringData: { password } })).toEqual([]),
   );

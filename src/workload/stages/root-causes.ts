@@ -1,4 +1,5 @@
 import { inCode } from './remedy-in-code';
+import { isFilledInLater } from '../../model/values/placeholders';
 import type { Remedy } from '../../model/values/remedy';
 import { type DetailedFinding, messageFields } from '../../rules/details';
 import { declaringWorkloads, isTwin, withoutConsequences } from '../../rules/runner/consequences';
@@ -47,11 +48,8 @@ function withRemedyInCode(finding: DetailedFinding, remedy: Remedy): DetailedFin
   return { ...finding, ...messageFields(message), fix: fix + wayOut };
 }
 
-/** Matches the variables of Flux, envsubst and Kustomize, and the expressions of Helm. */
-const PLACEHOLDER = /\$[{(A-Z_]|\{\{/;
-
 function hasPlaceholderNamespace({ ruleId, path, namespace }: DetailedFinding): boolean {
-  return ruleId === 'object-name-valid' && path === 'metadata.namespace' && PLACEHOLDER.test(namespace);
+  return ruleId === 'object-name-valid' && path === 'metadata.namespace' && isFilledInLater(namespace);
 }
 
 function placeholderNamespace(finding: DetailedFinding): DetailedFinding {

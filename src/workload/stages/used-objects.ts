@@ -1,6 +1,7 @@
 import type { CheckedConstruct } from './checked-construct';
 import { splitOrdinal } from '../../model/identity/names';
 import { acknowledged } from '../../model/objects/acknowledged';
+import { awaitsSubstitution } from '../../model/objects/completion/replaced-values';
 import { closing } from '../../model/objects/network/network-policies';
 import { ObjectSet, namespaceOf } from '../../model/objects/object-set';
 import { accountOf, findBeside } from '../../model/objects/permissions';
@@ -8,7 +9,7 @@ import { allReferencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
 import { claimKey, claimOwners } from '../../model/objects/storage/claim-names';
 import { otherPodTemplates } from '../../model/objects/workloads';
-import { type Json, list, map, text, valueAt } from '../../model/values/json';
+import { type FieldPath, type Json, list, map, text, valueAt } from '../../model/values/json';
 import type { Judged } from '../../rules/runner/run';
 import { isTextWithToken } from '../values/tokens';
 
@@ -30,7 +31,7 @@ export class UsedObjects {
 
   /** For an error of `check`: the first workload that uses its object, unless that has acknowledged it. */
   public reporterOf({ object, path, finding }: Judged): CheckedConstruct | undefined {
-    if (finding.severity !== 'error' || isProvisional(valueAt(object, path))) return undefined;
+    if (finding.severity !== 'error' || isProvisional(object, path)) return undefined;
     this.users ??= this.index();
     const user = this.users.get(object);
     const isAccepted = user && finding.acknowledgeable && acknowledged(user.set.object, finding.ruleId);
@@ -69,9 +70,10 @@ export class UsedObjects {
   }
 }
 
-/** Whether the cluster gets another value: a token is resolved later, and a key without a value is not written. */
-function isProvisional(value: unknown): boolean {
-  return isTextWithToken(value) || Object.values(map(value)).includes(undefined);
+/** Whether the cluster gets another value: a placeholder is replaced later, and a key without a value is not written. */
+function isProvisional(object: Json, path: FieldPath): boolean {
+  const value = valueAt(object, path);
+  return awaitsSubstitution(object, path) || isTextWithToken(value) || Object.values(map(value)).includes(undefined);
 }
 
 /** The objects that the pods name, and the StorageClasses of their PVCs. */

@@ -1,4 +1,5 @@
 import { Lazy } from 'cdk8s';
+import { ENCODED_TOKEN } from '../../model/values/placeholders';
 
 /** Resolves a cdk8s token to its current value, or to undefined if that throws. Other values are returned unchanged. */
 export function resolvedValue<T>(value: T): T | undefined {
@@ -15,8 +16,7 @@ export function isToken(value: unknown): boolean {
   return value instanceof Lazy || typeof (value as any)?.resolve === 'function';
 }
 
-/** The AWS CDK and CDK for Terraform encode their tokens in strings, as in `${Token[TOKEN.12]}`. */
-const ENCODED = /\$\{(?:Tf)?Token\[[\w.:-]+\]\}/g;
+const ENCODED = new RegExp(ENCODED_TOKEN, 'g');
 
 export function isTextWithToken(value: unknown): value is string {
   return typeof value === 'string' && value.search(ENCODED) >= 0;

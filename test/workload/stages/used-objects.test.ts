@@ -95,3 +95,36 @@ test('a key without a value, which is not rendered, gets no warning about its Co
   container.mount('/files', kplus.Volume.fromConfigMap(scope, 'Volume', files));
   expect(mistakes(workload).filter(({ constructPath }) => constructPath?.includes('Files'))).toEqual([]);
 });
+
+describe('a placeholder in an object that the workload uses', () => {
+  const policy = (cidr: string) => ({
+    podSelector: {},
+    ingress: [{ from: [{ podSelector: {} }, { ipBlock: { cidr } }] }],
+  });
+  const balancer = { type: 'LoadBalancer', selector: PODS, ports: [{ port: 5432 }] };
+  const claim = { ...SIZE, accessModes: ['ReadWriteOnce'] };
+  const PLACES: Record<string, (value: string) => WorkloadUnderTest> = {
+    'the data of a Secret': (password) =>
+      using(core('Secret', { metadata: named, data: { password } }), {
+        'containers/0/envFrom': [{ secretRef: named }],
+      }),
+    'the CIDR of a NetworkPolicy': (cidr) =>
+      using(core('NetworkPolicy', { apiVersion: 'networking.k8s.io/v1', metadata: named, spec: policy(cidr) })),
+    'the source ranges of a Service': (range) =>
+      using(core('Service', { metadata: named, spec: { ...balancer, loadBalancerSourceRanges: [range] } })),
+    'the StorageClass of a PVC': (storageClassName) =>
+      using(core('PersistentVolumeClaim', { metadata: { name: 'data-db-0' }, spec: { ...claim, storageClassName } })),
+    'a label of the Namespace': (cluster) =>
+      using(core('Namespace', { metadata: { name: 'prod', labels: { cluster } } })),
+    'a label of the ServiceAccount': (cluster) =>
+      using(core('ServiceAccount', { metadata: { ...named, labels: { cluster } } }), { serviceAccountName: 'used' }),
+  };
+  const PLACEHOLDERS = ['${VALUE}', '${VALUE:=a}', '$VALUE', '{{ .Values.a | b64enc }}', '${Token[TOKEN.12]}'];
+  const errorsOf = ({ workload }: WorkloadUnderTest) =>
+    workload.findings.filter(({ severity }) => severity === 'error');
+
+  test.each(Object.keys(PLACES))('is no error in %s, where a wrong value is one', (place) => {
+    expect(PLACEHOLDERS.flatMap((value) => errorsOf(PLACES[place](value)))).toEqual([]);
+    expect(errorsOf(PLACES[place]('not valid!'))).toMatchObject([{ constructPath: 'test/Used' }]);
+  });
+});

@@ -1,31 +1,23 @@
 import { shellPath } from '../../../model/identity/shell-word';
+import { awaitsSubstitution } from '../../../model/objects/completion/replaced-values';
 import { type FieldPath, type Json, text } from '../../../model/values/json';
+import { isFilledInLater } from '../../../model/values/placeholders';
 import type { InputProblem } from '../../../model/yaml/input-problem';
 import { isForeign } from '../../../rules/rule';
 import { causing } from '../../../text/message';
 
 /** The rule id of the finding about unsubstituted placeholders. */
 export const PLACEHOLDER = 'input-placeholder';
-/** `${NAME}` and `${NAME:-x}`, as envsubst, Flux and OpenShift fill them in. */
-const WITHIN = /\$\{\{?\w+(?::?[-=+?][^}]*)?\}/;
-/** Placeholders that are a whole value, such as `$NAME` or `<name>`. Output such as `<nil>` is not a placeholder. */
-const WHOLE =
-  /^(?:\$\w+|\$\(\w+\)|__\w+__|@\w+@|%\w+%|<(?!(?:nil|null|none|no value|unknown|undefined)>)[a-z][\w .:/-]*>)$/i;
 /** Values that the user is meant to replace, such as `YOUR_PASSWORD` and `CHANGEME-db`. */
 const ASKING = /^(?:YOUR|REPLACE|CHANGE|INSERT|ENTER)_[A-Z0-9_]+$|\b(?:CHANGE|REPLACE)[-_]?ME\b/;
 /** A name such as `DB_PASSWORD` in a Secret's `data` must be a placeholder, because base64 has no `_`. */
 const OF_BYTES = /^[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+$/;
-/** Fields where `${NAME}` may be intended, because a shell, the kubelet or an application interprets the value. */
-const READ_LATER = new Set(['command', 'args', 'env', 'annotations']);
 
 /** Whether a finding is about a value that is substituted before the apply, and so is not known yet. */
 export function isPlaceholder(ruleId: string, object: Json, path: FieldPath): boolean {
-  const value = path.reduce<Json>((at, key) => at?.[key], object);
-  if (typeof value !== 'string' || isForeign(ruleId) || path.some((key) => READ_LATER.has(String(key)))) return false;
-  // The kubelet expands this form.
-  if (path.at(-1) === 'subPathExpr' && /^\$\(\w+\)$/.test(value)) return false;
-  const isOne = [WITHIN, WHOLE, ASKING].some((sign) => sign.test(value));
-  return path[0] === 'data' ? object.kind === 'Secret' && (isOne || OF_BYTES.test(value)) : isOne;
+  const isByHand = (value: string): boolean => ASKING.test(value) || (path[0] === 'data' && OF_BYTES.test(value));
+  const isOne = (value: unknown): boolean => isFilledInLater(value) || isByHand(text(value) ?? '');
+  return !isForeign(ruleId) && awaitsSubstitution(object, path, isOne);
 }
 
 /** Whether an object is a template for people to copy, because even its name asks to be replaced. */

@@ -1,4 +1,5 @@
 import { type FieldPath, type Json, isMap, map, text, valueAt } from '../../values/json';
+import { isFilledInLater } from '../../values/placeholders';
 
 const ENCRYPTED = /ENC\[AES256_GCM,data:[^\]]*\]/;
 
@@ -39,6 +40,26 @@ export function replacedBeforeApply(object: Json, path: FieldPath): 'all' | 'par
   const [placeholder] = placeholdersOf(object).flatMap((pattern) => pattern.exec(value)?.[0] ?? []);
   if (placeholder === undefined) return 'nothing';
   return placeholder === value.trim() ? 'all' : 'part';
+}
+
+/** Fields where `${NAME}` may be intended, because a shell, the kubelet or an application interprets the value. */
+const READ_LATER: ReadonlySet<unknown> = new Set(['command', 'args', 'env', 'annotations']);
+
+/**
+ * Whether a field has a placeholder that only makes sense if a tool replaces it before the apply.
+ *
+ * @param isPlaceholder recognizes the text of one
+ */
+export function awaitsSubstitution(object: Json, path: FieldPath, isPlaceholder = isFilledInLater): boolean {
+  if (path.some((key) => READ_LATER.has(key)) || (path[0] === 'data' && object.kind !== 'Secret')) return false;
+  const value = valueAt(object, path);
+  // The kubelet expands this form.
+  if (path.at(-1) === 'subPathExpr' && typeof value === 'string') {
+    return isPlaceholder(value.replace(/\$\(\w+\)/g, 'x'));
+  }
+  return (LABEL_MAPS.has(path.at(-1)) && isMap(value) ? Object.values(value) : [value]).some((each) =>
+    isPlaceholder(each),
+  );
 }
 
 function placeholdersOf(object: Json): RegExp[] {

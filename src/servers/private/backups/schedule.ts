@@ -1,10 +1,8 @@
 import type { Cron } from 'cdk8s';
+import { isFilledInLater } from '../../../model/values/placeholders';
 import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { BackupOptions } from '../../backup';
 import { readSchedule } from '../cron-schedule';
-
-/** A variable of Flux or a template of Helm, which is replaced before the API server sees the schedule. */
-const PLACEHOLDER = /\$|\{\{/;
 
 /** Checks the schedule and the time zone of the backups. */
 export function* scheduleProblems({
@@ -44,7 +42,7 @@ export function* cronProblems(field: string, schedule: Cron, tooOften: string): 
     return;
   }
   for (const { text, mistakes } of fields) {
-    if (!PLACEHOLDER.test(text)) yield* mistakes.map((mistake) => ({ field, ...mistake }));
+    if (!isFilledInLater(text)) yield* mistakes.map((mistake) => ({ field, ...mistake }));
   }
   const [minute, ...others] = fields.map(({ text }) => text);
   // Cron.schedule() turns an omitted field into `*`.

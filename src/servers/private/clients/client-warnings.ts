@@ -3,6 +3,7 @@ import type * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, referencesIn } from './client';
 import type { UrlPassword } from './client-url';
 import { type LoginFacts, type ServerLogin, loginFacts } from './login-facts';
+import { isFilledInLater } from '../../../model/values/placeholders';
 import { CLIENT_ADMINISTRATOR, CLIENT_PASSWORD, CLIENT_PULL_SECRET, CLIENT_VARIABLE } from '../../../rules/rule';
 import type { AppView } from '../../../workload/stages/app-view';
 import type { DeclarationProblem, SynthCheck } from '../../../workload/stages/problem';
@@ -13,8 +14,6 @@ import { acceptableError, warning } from '../validation/warning';
 /** These patterns match the passwords that url-password.sh and url-encoded-password.sh accept. */
 const FITS_URL = /^[A-Za-z0-9._~=!*'()-]+$/;
 const ENCODED = /^([A-Za-z0-9._~=!*'()-]|%[0-9A-Fa-f]{2})*$/;
-/** Text that Flux, Helm, SOPS, vals or a plugin of Argo CD replaces before the Secret is applied. */
-const REPLACED_LATER = /\$\{.*\}|\{\{.*\}\}|^ENC\[|^ref\+|^vault:|^<.*>$/;
 
 /** Reports a client that logs in as the administrator, although its data is probably in an added or copied database. */
 export function administratorCheck({ set, access }: ServerLogin, field: string): SynthCheck {
@@ -135,7 +134,7 @@ export function pullSecretCheck({ props, defaults }: ServerSet, client: Client, 
 function finalValue(app: AppView, { construct, namespace }: Client, source: kplus.EnvValue): string | undefined {
   const { name, key } = source.valueFrom.secretKeyRef;
   const value = app.secretValue(construct, { namespace, name, key });
-  return value === undefined || REPLACED_LATER.test(value) ? undefined : value;
+  return value === undefined || isFilledInLater(value) ? undefined : value;
 }
 
 /** Whether `copy` is the percent-encoded password. If the password is unknown, only the encoding is checked. */

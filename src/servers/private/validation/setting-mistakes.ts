@@ -2,6 +2,7 @@ import { type KnownSettings, knownSettings } from './known-settings';
 import type { KnownSetting } from '../../../facts/settings/setting';
 import { sizeMistake } from '../../../facts/settings/sizes';
 import { versionOf } from '../../../facts/upgrades/version';
+import { isFilledInLater } from '../../../model/values/placeholders';
 import { closest, differsByTypo } from '../../../text/nearest';
 
 /** The server that gets a setting. */
@@ -20,15 +21,12 @@ export interface SettingMistake {
   readonly meant?: string;
 }
 
-/** Matches a placeholder that Flux or Helm replaces before the server sees the value. */
-const PLACEHOLDER = /\$\{.*\}|\{\{.*\}\}/;
-
 /** Explains why the server cannot read a setting. Undefined if the setting is valid, or if that is uncertain. */
 export function settingMistake(target: SettingTarget, name: string, value: string): SettingMistake | undefined {
   const known = knownSettings(target.id, versionOf(target.version)!);
   const setting = known?.settings.get(name.toLowerCase());
   if (known && !setting) return nameMistake(target, known, name.toLowerCase());
-  if (PLACEHOLDER.test(value)) return undefined;
+  if (isFilledInLater(value)) return undefined;
   if (known && setting) return valueMistake(target, known, setting, value);
   const size = sizeMistake(target.id, name, value);
   return size && described(target, value, size);

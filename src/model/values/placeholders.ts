@@ -1,0 +1,26 @@
+// Text that another tool replaces between the synth and the apply. Its final value is unknown, so it proves no mistake.
+
+/** The AWS CDK and CDK for Terraform encode their tokens in strings, as in `${Token[TOKEN.12]}`. */
+export const ENCODED_TOKEN = /\$\{(?:Tf)?Token\[[\w.:-]+\]\}/;
+
+const FORMS: readonly RegExp[] = [
+  ENCODED_TOKEN,
+  // `${NAME}`, `${NAME:=x}` and `${NAME/a/b}` of Flux, envsubst and OpenShift.
+  /\$\{\{?\w+(?:[-=+?:/#%^,][^{}]*)?\}/,
+  // `$NAME` of envsubst and `$(NAME)` of Kustomize. Inside a longer text, only capitals tell them from a password.
+  /^\$\w+$|^\$\(\w+\)$|\$\(?[A-Z][A-Z0-9_]+\b/,
+  // An expression of Helm.
+  /\{\{[^{}]+\}\}/,
+  // What scripts replace with sed.
+  /^(?:__\w+__|@\w+@|%\w+%)$/,
+  // `<name>` and `<path:a#b>` of argocd-vault-plugin. Output such as `<nil>` is not a placeholder.
+  /^<(?!(?:nil|null|none|no value|unknown|undefined)>)[a-zA-Z][^<>\n]*>$/,
+  // SOPS, vals and the webhook of Bank-Vaults.
+  /^(?:ENC\[|ref\+|vault:\S+#)/,
+];
+const PLACEHOLDER = new RegExp(FORMS.map(({ source }) => source).join('|'));
+
+/** Whether a value is, or contains, a placeholder of Flux, Helm, envsubst, the AWS CDK or a similar tool. */
+export function isFilledInLater(value: unknown): boolean {
+  return typeof value === 'string' && PLACEHOLDER.test(value);
+}
