@@ -297,7 +297,9 @@ publishTestedFiles(project.github!);
 
 // --- Python ---------------------------------------------------------------------------------------------------
 // Its package page and docstrings show the examples in Python; one that does not translate fails here.
-project.tasks.tryFind('package:python')!.prependExec('jsii-rosetta extract --strict');
+const packagePython = project.tasks.tryFind('package:python')!;
+packagePython.reset('jsii-rosetta extract --strict');
+packagePython.exec(script('scripts/build/package-python.ts'));
 project.gitignore.exclude('/examples/python/.venv/', '__pycache__/', '.pytest_cache/');
 
 const real = (name: string, file: string, description: string) =>

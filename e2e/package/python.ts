@@ -188,6 +188,9 @@ function declareTests(work: string): void {
   slowTest('etcd and Redis are the bytes of TypeScript', async () => compareExamples(app, await python()));
   slowTest('the programs of the guide and the package page run', async () => runDocumentation(app, await python()));
   slowTest('an argument of a wrong type is named', async () => refuseWrongTypes(app, await python()));
+  slowTest('dicts give the same manifests as the classes of options', async () =>
+    succeed(app, [await python(), path.join(__dirname, 'python-dicts.py')], 2 * MINUTE),
+  );
   slowTest('a server connects the Deployments of two lines of cdk8s-plus', async () => {
     await connectOtherLines(app, await python());
   });
