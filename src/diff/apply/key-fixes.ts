@@ -23,7 +23,8 @@ export function afterRemoving(entries: string): string {
   return `first remove ${entries} in the cluster with kubectl patch --type=json, then ${WITH_KUBECTL}`;
 }
 
-export function wayToApply(list: ChangedList, { tool, kind }: ApplyMethod): ApplyFix {
+export function wayToApply(list: ChangedList, { tool, kind, isServerSideUnderArgo }: ApplyMethod): ApplyFix {
+  if (isServerSideUnderArgo) return { remedy: WITH_KUBECTL, isFixedByHand: true };
   const annotation = annotationFor(list);
   if (tool === undefined && annotation) return { remedy: `${annotation} under Argo CD, or ${WITH_KUBECTL}` };
   const needsRename = list.isStoredAmbiguous && list.isInContainer && kind === 'client-side';

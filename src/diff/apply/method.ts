@@ -1,5 +1,7 @@
 // How the user's tool brings a changed object into the cluster.
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
+import { isFromCdk8s } from '../../model/objects/declared';
+import { hasTwinPorts } from '../../model/objects/network/twin-ports';
 import type { Json } from '../../model/values/json';
 import type { Renderings } from '../engine/renderings';
 import { ARGO_OPTIONS, hasSyncOption } from '../objects/update-markers';
@@ -17,6 +19,8 @@ export interface ApplyMethod {
   readonly dependsOnBuild?: boolean;
   /** Set if an Application that is not among the compared files may choose another kind. */
   readonly missesApplication?: boolean;
+  /** Set if the tool is unknown, but the object asks Argo CD for server-side apply. */
+  readonly isServerSideUnderArgo?: boolean;
 }
 
 /** The sync options of Argo CD that choose the kind. The first match applies. */
@@ -35,6 +39,9 @@ export function methodOf(next: Json, renderings: Renderings): ApplyMethod {
   const ofBuild = renderings.kustomized(next)?.doubts?.commonAnnotation(ARGO_OPTIONS);
   if (SYNC_OPTIONS.some(([option]) => ofBuild?.includes(option))) return { tool: 'argo-cd', dependsOnBuild: true };
   const chosen = SYNC_OPTIONS.find(([option]) => hasSyncOption(next, option) || applier?.syncOptions.includes(option));
+  // Our constructs add that option to such objects, whichever tool applies them.
+  const mayBeOurs = chosen?.[1] === 'server-side' && isFromCdk8s(next) && hasTwinPorts(next);
+  if (tool === undefined && mayBeOurs) return { isServerSideUnderArgo: true };
   if (chosen !== undefined) return { tool: 'argo-cd', kind: chosen[1] };
   if (tool === undefined) return {};
   return { tool, kind: 'client-side', isAssumed: true, missesApplication: applier === undefined };

@@ -23,6 +23,11 @@ const USES: Readonly<Record<string, string>> = {
   'server-side': 'you use Flux or another server-side apply',
 };
 
+const USES_IF_ANNOTATED: Readonly<Record<string, string>> = {
+  'client-side': 'you use kubectl or Helm 3 with their defaults',
+  'server-side': 'you use Argo CD, Flux or another server-side apply',
+};
+
 /** The condition of a failure that rests on an object which `mayBePatched`. The text follows the word "if". */
 export const NOT_PATCHED = 'the kustomization that was not built leaves this as it is written';
 
@@ -88,8 +93,10 @@ function listForReview(
 
 function conditionsOf(pair: Pair, { failures, condition, sparesFlux }: ApplyFault, renderings: Renderings): string[] {
   const kinds = Object.keys(failures);
-  const usesTool = sparesFlux ? 'a tool other than Flux applies it server-side' : USES[kinds[0]];
-  const usesKind = methodOf(pair.next, renderings).dependsOnBuild
+  const method = methodOf(pair.next, renderings);
+  const uses = method.isServerSideUnderArgo ? USES_IF_ANNOTATED : USES;
+  const usesTool = sparesFlux ? 'a tool other than Flux applies it server-side' : uses[kinds[0]];
+  const usesKind = method.dependsOnBuild
     ? `the sync options in the kustomization that was not built make Argo CD apply ${kinds[0]}`
     : usesTool;
   return [

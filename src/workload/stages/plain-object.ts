@@ -1,6 +1,7 @@
 import { ApiObject, ApiObjectMetadata, JsonPatch, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { Registry } from './registry';
+import { withServerSideApplyIfNeeded } from './server-side-apply';
 import { hasCustomResolvers } from './spared-resolvers';
 import { maskedPatch } from '../../model/secrets';
 import { plain } from '../values/plain';
@@ -41,7 +42,6 @@ export class PlainObject extends ApiObject {
   }
 
   public addJsonPatch(...ops: JsonPatch[]): void {
-    super.addJsonPatch(...ops);
     this.#ops.push(...ops);
   }
 
@@ -55,17 +55,20 @@ export class PlainObject extends ApiObject {
    * @internal
    */
   public _render(): any {
+    const sorted = !process.env.CDK8S_DISABLE_SORT;
+    return this.#ops.reduce(patched, withServerSideApplyIfNeeded(this.#unpatched(sorted), sorted));
+  }
+
+  #unpatched(sorted: boolean): any {
     // Custom resolvers must see every value, so cdk8s has to render. Without them, the faster plain() gives the same
     // result.
     if (hasCustomResolvers(this)) return super.toJson();
-    const sorted = !process.env.CDK8S_DISABLE_SORT;
-    const json = {
+    return {
       apiVersion: this.apiVersion,
       kind: this.kind,
       metadata: this.metadata.toJson(),
       [bodyField(this.kind)]: plain(this.#body(), sorted),
     };
-    return this.#ops.reduce(patched, json);
   }
 }
 
