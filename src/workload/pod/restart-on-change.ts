@@ -1,11 +1,14 @@
-import { createHash } from 'crypto';
+import { createHash, scryptSync } from 'crypto';
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { describeArgument } from '../../io/describe-argument';
 import { currentManifest } from '../stages/current-manifest';
 import type { DeclarationProblem } from '../stages/problem';
+import { withoutTokenNumbers } from '../values/tokens';
 
 const CALL = 'restartOnChange';
+/** Changing these numbers restarts every pod whose hash covers a Secret. */
+const SCRYPT_COST = { N: 2 ** 14, r: 8, p: 1 };
 
 /** The ConfigMaps and Secrets of `restartOnChange()`. A change of their data restarts the pods. */
 export class Configuration {
@@ -46,11 +49,25 @@ export function configurationHash(objects: readonly ApiObject[], podFiles: strin
   const ordered = objects
     .map((object) => ({ object, place: place(object) }))
     .sort((a, b) => (a.place < b.place ? -1 : 1));
-  return createHash('sha256')
+  const digest = createHash('sha256')
     .update(JSON.stringify(ordered.map(({ object }) => DATA[object.kind](currentManifest(object)))))
     .update(podFiles)
     .digest('hex')
     .slice(0, 32);
+  const secret = ordered.find(({ object }) => object.kind === 'Secret');
+  return secret ? stretched(digest, secret.object, withoutTokenNumbers(secret.place)) : digest;
+}
+
+/** A synth renders each workload several times, and workloads may share a Secret. */
+const stretchedBySecret = new WeakMap<ApiObject, Map<string, string>>();
+
+/**
+ * Makes each guess of a Secret expensive, because everyone who can read the pods sees the hash. The salt cannot be random,
+ * or every synth would restart the pods.
+ */
+function stretched(digest: string, secret: ApiObject, salt: string): string {
+  const known = stretchedBySecret.getOrInsertComputed(secret, () => new Map());
+  return known.getOrInsertComputed(digest, () => scryptSync(digest, salt, 16, SCRYPT_COST).toString('hex'));
 }
 
 /** Extracts the data that pods can read, by the kind of the object. */

@@ -1,3 +1,4 @@
+import { createHash, scryptSync } from 'crypto';
 import { readFileSync } from 'fs';
 import { ApiObject, Chart, JsonPatch, Lazy, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
@@ -171,9 +172,17 @@ describe('restartOnChange()', () => {
     expect(new Set([...hashes, ...ofBinaryData]).size).toBe(7);
   });
 
+  test('derives the hash of a Secret with scrypt, salted with its name, so that each guess is expensive', () => {
+    const fast = createHash('sha256').update('[[["key","eA=="]]]').digest('hex').slice(0, 32);
+    const slow = scryptSync(fast, '["Secret","prod","config"]', 16, { N: 16384, r: 8, p: 1 }).toString('hex');
+    expect(hash((it) => it.workload.restartOnChange(plain(it, 'Secret', { data: { key: 'eA==' } })))).toBe(slow);
+  });
+
   test('gives a Secret the same hash whether its values are in data or in stringData', () => {
     const written = hash((it) =>
-      it.workload.restartOnChange(new kplus.Secret(it.chart, 'secret', { stringData: { user: 'root', key: 'x' } })),
+      it.workload.restartOnChange(
+        new kplus.Secret(it.chart, 'secret', { metadata: { name: 'config' }, stringData: { user: 'root', key: 'x' } }),
+      ),
     );
     expect(
       hash((it) => it.workload.restartOnChange(plain(it, 'Secret', { data: { key: 'eA==', user: 'cm9vdA==' } }))),
