@@ -303,3 +303,80 @@ describe('a mistake in addJob()', () => {
     },
   );
 });
+
+describe('a Job that mounts a PVC', () => {
+  const { READ_WRITE_ONCE, READ_WRITE_MANY, READ_WRITE_ONCE_POD } = kplus.PersistentVolumeAccessMode;
+  const POD_NAME = 'statefulset.kubernetes.io/pod-name';
+
+  function mounting({ chart: scope, workload }: WorkloadUnderTest, name: string): Chart {
+    const claim = kplus.PersistentVolumeClaim.fromClaimName(scope, 'Mounted', name);
+    const volume = kplus.Volume.fromPersistentVolumeClaim(scope, 'MountedVolume', claim);
+    workload.addJob('setup', { ...SETUP, volumeMounts: [{ path: '/files', volume }] });
+    return scope;
+  }
+
+  /** The member whose node the Job asks for. */
+  function memberOf(scope: Chart): string | undefined {
+    const [term] = podOf(scope).affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+    return term?.labelSelector.matchExpressions[0].values[0];
+  }
+
+  test("of a member requires that member's node, by a term that its own pod matches too", () => {
+    const { metadata, spec } = jobOf(mounting(db(), 'data-db-1')).spec.template;
+    const labelSelector = { matchExpressions: [{ key: POD_NAME, operator: 'In', values: ['db-1', 'db-1-job'] }] };
+    expect(spec.affinity).toEqual({
+      podAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector, topologyKey: 'kubernetes.io/hostname' }],
+      },
+    });
+    expect(metadata.labels[POD_NAME]).toBe('db-1-job');
+  });
+
+  test('of a member has one name for every number of replicas', () => {
+    const names = [0, 1, 3].map((replicas) => jobOf(mounting(db({ replicas }), 'data-db-1')).metadata.name);
+    expect(new Set(names).size).toBe(1);
+  });
+
+  test('of a member gets no finding', () => {
+    const made = db();
+    mounting(made, 'data-db-1');
+    expect(mistakes(made.workload)).toEqual([]);
+  });
+
+  test('gets its earlier name back if patches remove the affinity and the label', () => {
+    const made = db();
+    const scope = mounting(made, 'data-db-1');
+    (made.workload.node.findChild('Job-setup') as ApiObject).addJsonPatch(
+      JsonPatch.remove('/spec/template/spec/affinity'),
+      JsonPatch.remove('/spec/template/metadata/labels/statefulset.kubernetes.io~1pod-name'),
+    );
+    expect(jobOf(scope).metadata.name).toBe('db-setup-c1eaf');
+  });
+
+  test.each(['backups', 'data-other-0', 'logs-db-0'])('that no member has, such as %s, runs anywhere', (name) => {
+    expect(memberOf(mounting(db(), name))).toBeUndefined();
+  });
+
+  test.each([
+    [READ_WRITE_ONCE, 'db-0'],
+    [READ_WRITE_MANY, undefined],
+    [READ_WRITE_ONCE_POD, undefined],
+  ])('of a template with the mode %s follows the member %s', (mode, member) => {
+    const made = db();
+    made.workload.claim('logs', { storage: Size.gibibytes(1), accessModes: [mode] }).mount(made.container, '/logs');
+    expect(memberOf(mounting(made, 'logs-db-0'))).toBe(member);
+  });
+
+  test.each([
+    [READ_WRITE_ONCE, true, 'db-5'],
+    [READ_WRITE_ONCE, false, undefined],
+    [READ_WRITE_MANY, true, undefined],
+  ])('of the app with the mode %s, which the members mount: %s, follows the member %s', (mode, isMounted, member) => {
+    const made = db({ replicas: 1, ordinalsStart: 5 });
+    const scope = mounting(made, 'files');
+    const props = { metadata: { name: 'files' }, storage: Size.gibibytes(1), accessModes: [mode] };
+    const claim = new kplus.PersistentVolumeClaim(scope, 'Claim', props);
+    if (isMounted) made.container.mount('/files', kplus.Volume.fromPersistentVolumeClaim(scope, 'Volume', claim));
+    expect(memberOf(scope)).toBe(member);
+  });
+});

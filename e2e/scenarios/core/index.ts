@@ -7,6 +7,7 @@ import { dnsNames } from './dns-names';
 import { drainCrowdedNode } from './drain-crowded-node';
 import { drainEveryNode } from './drain-every-node';
 import { goingBack } from './going-back';
+import { jobNode } from './job-node';
 import { nestedMounts } from './nested-mounts';
 import { nodeLost } from './node-lost';
 import { onDelete } from './on-delete';
@@ -45,6 +46,7 @@ export const SCENARIOS: readonly Scenario[] = [
   ownNameExpansion,
   nestedMounts,
   setupJob,
+  jobNode,
   bootstrapDeadlock,
   podSecurity,
   imageFileCapability,

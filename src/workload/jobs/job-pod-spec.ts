@@ -16,7 +16,11 @@ export type JobPod = Pick<
  * Completes the pod of a Job with the user, the security settings, the pull secrets and the nodes of the members.
  * Their spread constraints and affinities to other pods are left out, because those could leave no node for the Job.
  */
-export function jobPodSpec(own: JobPod, members: kube.PodSpec): kube.PodSpec {
+export function jobPodSpec(
+  own: JobPod,
+  members: kube.PodSpec,
+  podAffinity?: kube.Affinity['podAffinity'],
+): kube.PodSpec {
   const [server] = members.containers;
   const { nodeAffinity } = members.affinity ?? {};
   return {
@@ -36,7 +40,7 @@ export function jobPodSpec(own: JobPod, members: kube.PodSpec): kube.PodSpec {
     nodeName: members.nodeName,
     nodeSelector: members.nodeSelector,
     tolerations: members.tolerations,
-    affinity: nodeAffinity && { nodeAffinity },
+    affinity: (nodeAffinity ?? podAffinity) && { nodeAffinity, podAffinity },
     dnsPolicy: members.dnsPolicy,
     dnsConfig: members.dnsConfig,
     hostAliases: members.hostAliases,
@@ -58,8 +62,10 @@ function completed(container: kube.Container, server: kube.Container): kube.Cont
   return { ...container, image, imagePullPolicy, securityContext: compact(securityContext) };
 }
 
-/** The names of the ConfigMaps and Secrets that a pod mounts or reads variables from. */
-export function sourcesOf(pod: JobPod): Record<'ConfigMap' | 'Secret', string[]> {
+export type SourceKind = 'ConfigMap' | 'Secret' | 'PersistentVolumeClaim';
+
+/** The names of the objects that a pod mounts or reads variables from. */
+export function sourcesOf(pod: JobPod): Record<SourceKind, string[]> {
   const { volumes = [] } = pod;
   const containers = [...(pod.initContainers ?? []), ...pod.containers];
   const projections = volumes.flatMap(({ projected }) => projected?.sources ?? []);
@@ -71,6 +77,7 @@ export function sourcesOf(pod: JobPod): Record<'ConfigMap' | 'Secret', string[]>
       ...variables.map(({ valueFrom }) => valueFrom?.configMapKeyRef?.name),
       ...imports.map(({ configMapRef }) => configMapRef?.name),
     ]),
+    PersistentVolumeClaim: distinct(volumes.map(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName)),
     Secret: distinct([
       ...volumes.map(({ secret }) => secret?.secretName),
       ...projections.map(({ secret }) => secret?.name),

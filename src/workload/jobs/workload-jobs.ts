@@ -3,8 +3,9 @@ import * as kplus from 'cdk8s-plus-28';
 import { dependsOn } from './apply-order';
 import { ENDLESS_RETRIES, HashedJob } from './hashed-job';
 import type { JobContainerOptions, JobOptions } from './job-options';
-import { type JobPod, jobPodSpec, sourcesOf } from './job-pod-spec';
+import { type JobPod, type SourceKind, jobPodSpec, sourcesOf } from './job-pod-spec';
 import { jobProblems, laterSourceProblem } from './job-problems';
+import { type MemberNode, holderOf, nodeOf } from './member-node-spec';
 import { APP_NAME, CONFIG_HASH_ANNOTATION, JOB_OF_LABEL } from '../../model/identity/labels';
 import { jobName } from '../../model/identity/names';
 import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
@@ -19,6 +20,7 @@ import { statesCapabilities } from '../pod/security-context';
 import { buildAndCollectProblems, withoutLimits } from '../pod/tolerant-container';
 import { unknownJobUserProblems } from '../pod/unknown-user';
 import type { AppView } from '../stages/app-view';
+import { currentManifest } from '../stages/current-manifest';
 import type { Declaration } from '../stages/declaration';
 import { DeclaredObjects, nearest } from '../stages/declared-objects';
 import { isBelow } from '../stages/in-tree';
@@ -38,6 +40,14 @@ interface JobSource {
   readonly objectLabels: Labels;
   /** The pod spec of the members, without `PlatformDefaults`. */
   readonly members: () => kube.PodSpec;
+  readonly firstOrdinal: number;
+  readonly claimTemplates: () => readonly kube.PersistentVolumeClaim[];
+}
+
+/** The objects of the app on which the pod template of a Job depends. */
+interface Sources {
+  readonly configMaps: readonly ApiObject[];
+  readonly claims: readonly ApiObject[];
 }
 
 const DEADLINE_SECONDS = 30 * 60;
@@ -85,7 +95,7 @@ class WorkloadJob {
   private readonly ownLabels: Labels;
   private readonly containers: Array<ReturnType<typeof buildAndCollectProblems>>;
   /** Each synth finds them once for all Jobs, so that rendering a Job does not search the app. */
-  private configMaps?: ApiObject[];
+  private sources?: Sources;
   private problemsOfOrder: DeclarationProblem[] = [];
 
   public constructor(
@@ -111,12 +121,12 @@ class WorkloadJob {
     });
   }
 
-  /** Finds the ConfigMaps and Secrets that the Job reads, because they decide its name and its place in the output. */
+  /** Finds the objects that the Job reads, because they decide its name and its place in the output. */
   public findSources(app: DeclaredObjects): void {
     if (!isBelow(this.object, this.source.owner)) return;
     const pod = this.pod();
-    this.configMaps = this.find(app, pod, 'ConfigMap');
-    this.problemsOfOrder = this.listAfter([...this.configMaps, ...this.find(app, pod, 'Secret')]);
+    this.sources = this.sourcesIn(app, pod);
+    this.problemsOfOrder = this.listAfter([...this.sources.configMaps, ...this.find(app, pod, 'Secret')]);
   }
 
   public problems(view: AppView): DeclarationProblem[] {
@@ -206,7 +216,9 @@ class WorkloadJob {
     const { deadline, podAnnotations } = this.options;
     const defaults = this.source.defaults;
     const pod = this.pod();
-    const configMaps = this.configMaps ?? this.find(new DeclaredObjects(owner.node.root), pod, 'ConfigMap');
+    const { configMaps, claims } = this.sources ?? this.sourcesIn(new DeclaredObjects(owner.node.root), pod);
+    const ofMembers = members();
+    const node = this.memberNode(pod, ofMembers, claims);
     const hash = configurationHash(configMaps);
     const annotations = compact({
       ...defaults.podAnnotations,
@@ -217,10 +229,29 @@ class WorkloadJob {
       activeDeadlineSeconds: deadline ? Math.ceil(deadline.toSeconds({ integral: false })) : DEADLINE_SECONDS,
       backoffLimit: ENDLESS_RETRIES,
       template: {
-        metadata: { labels: this.podLabels(), annotations },
-        spec: withPlatformDefaults(jobPodSpec(pod, members()), { scope: owner, defaults, roomOf: () => 0 }),
+        metadata: { labels: { ...this.podLabels(), ...node?.labels }, annotations },
+        spec: withPlatformDefaults(jobPodSpec(pod, ofMembers, node?.podAffinity), {
+          scope: owner,
+          defaults,
+          roomOf: () => 0,
+        }),
       },
     };
+  }
+
+  /** On any other node than that of the member, the Job could not attach the member's PVC. */
+  private memberNode(pod: JobPod, members: kube.PodSpec, declared: readonly ApiObject[]): MemberNode | undefined {
+    const claims = sourcesOf(pod).PersistentVolumeClaim;
+    if (claims.length === 0) return undefined;
+    const { owner, firstOrdinal, claimTemplates } = this.source;
+    const shared = declared.filter(({ name }) => sourcesOf(members).PersistentVolumeClaim.includes(name));
+    const modesOfShared = (claim: string): string[] | undefined => {
+      const object = shared.find(({ name }) => name === claim);
+      return object && currentManifest(object).spec?.accessModes;
+    };
+    const storage = { set: owner.name, firstOrdinal, templates: claimTemplates(), modesOfShared };
+    const [member] = claims.flatMap((claim) => holderOf(claim, storage) ?? []);
+    return member === undefined ? undefined : nodeOf(member);
   }
 
   /** No label of the selector is among them, so the Services and the PodDisruptionBudget ignore the pod. */
@@ -244,7 +275,11 @@ class WorkloadJob {
     return later.map((source) => laterSourceProblem(this.name, source));
   }
 
-  private find(app: DeclaredObjects, pod: JobPod, kind: 'ConfigMap' | 'Secret'): ApiObject[] {
+  private sourcesIn(app: DeclaredObjects, pod: JobPod): Sources {
+    return { configMaps: this.find(app, pod, 'ConfigMap'), claims: this.find(app, pod, 'PersistentVolumeClaim') };
+  }
+
+  private find(app: DeclaredObjects, pod: JobPod, kind: SourceKind): ApiObject[] {
     const { owner } = this.source;
     return sourcesOf(pod)[kind].flatMap((name) => {
       const found = app.named(kind, name).filter(({ metadata }) => metadata.namespace === owner.metadata.namespace);

@@ -143,6 +143,8 @@ export class WorkloadInternals {
       declaration,
       objectLabels: this.labels.ofObjects,
       members: () => this.pod.declaredSpec(),
+      firstOrdinal: props.ordinalsStart ?? 0,
+      claimTemplates: () => this.pod.claimTemplates,
     });
 
     if (!this.ownService) acceptMissingService(this.serviceName, declaration);
