@@ -67,6 +67,8 @@ export interface Problem {
    * need not pass it.
    */
   readonly set?: SetView;
+  /** Whether the problem is a token, which may get its value after a synth. */
+  readonly isToken?: boolean;
   /** Whether the value has the wrong type, so that nothing below it can be read either. */
   readonly unreadable?: boolean;
   /** A second object that causes the problem together with `object`. The finding names both declarations. */
@@ -208,7 +210,7 @@ export const SELF_UNEXPANDED = 'self-unexpanded';
 export const POD_FILE_UNUSED = 'pod-file-unused';
 /** A template of `addPodFile()` has a mistyped placeholder. */
 export const POD_FILE_PLACEHOLDER = 'pod-file-placeholder';
-/** A template of `addPodFile()` has braces of its own program, which may also use the words of our placeholders. */
+/** A template of `addPodFile()` has a placeholder that is an ordinary word, which may be meant for its program. */
 export const POD_FILE_LITERALS = 'pod-file-literals';
 /** The ConfigMap of `addPodFile()` is too large. */
 export const POD_FILES_SIZE = 'pod-files-size';

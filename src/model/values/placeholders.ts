@@ -3,6 +3,14 @@
 /** The AWS CDK and CDK for Terraform encode their tokens in strings, as in `${Token[TOKEN.12]}`. */
 export const ENCODED_TOKEN = /\$\{(?:Tf)?Token\[[\w.:-]+\]\}/;
 
+/** `AwsCdkResolver` writes its error in place of the value if it cannot read the output of a stack. */
+const UNRESOLVED = new RegExp(`${ENCODED_TOKEN.source}|Failed fetching value for output`);
+
+/** The first token in a text that no resolver has given a value. */
+export function unresolvedTokenIn(text: string): string | undefined {
+  return UNRESOLVED.exec(text)?.[0];
+}
+
 const FORMS: readonly RegExp[] = [
   ENCODED_TOKEN,
   // `${NAME}`, `${NAME:=x}` and `${NAME/a/b}` of Flux, envsubst and OpenShift.

@@ -4,6 +4,7 @@ import { referencesOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
 import { addNew } from '../../model/values/collections';
 import { type FieldPath, type Json, map, text } from '../../model/values/json';
+import { unresolvedTokenIn } from '../../model/values/placeholders';
 import { type TemplateFault, templateLeftover } from '../../model/values/template-leftovers';
 import { TextKind, hasEmptyPart, isObject, isPointer, unfilledPart } from '../../model/values/unfilled-text';
 import { causing, type Message } from '../../text/message';
@@ -74,6 +75,10 @@ export const missingValue: Rule = {
         report({ object: service, path: ['metadata', 'name'], word, set, ...messageAndFix('name', name, word) });
       }
     }
+    // The backups of a server run in CronJobs, and the name of their bucket is often a token.
+    for (const object of all.ofKind('CronJob')) {
+      tokensBelow(object, object.spec, ['spec']).forEach((each) => report(each));
+    }
     const read = new Set<Json>();
     for (const set of all.sets) {
       ofSet(set, report);
@@ -94,15 +99,17 @@ function ofConfigMap(object: Json, set: SetView, report: Report): void {
     const field = `${key} of ConfigMap ${object.metadata.name}`;
     const problem =
       word === undefined
-        ? ofTemplate(field, text(value) ?? '')
+        ? (ofToken(field, text(value) ?? '') ?? ofTemplate(field, text(value) ?? ''))
         : { word, ...messageAndFix(field, String(value), word) };
     if (problem !== undefined) report({ object, path: ['data', key], set, ...problem });
   }
 }
 
-/** Checks a Secret. A password can be any string, so this only warns, and never quotes the value. */
+/** Checks a Secret. A password can be any string, so only a token is an error, and no message quotes the value. */
 function ofSecret(object: Json, set: SetView, report: Report): void {
   for (const [key, { content, path }] of entriesOf(object)) {
+    const token = ofToken(`${key} of Secret ${object.metadata.name}`, content);
+    if (token) report({ object, path, set, ...token });
     const fault = templateLeftover(content)?.fault;
     const word = unfilledPart(content, 'text');
     const explanation = fault ? OF_TEMPLATE[fault] : word && causeOf(word);
@@ -124,6 +131,8 @@ function ofSet(set: SetView, report: Report): void {
           : value;
       const word = names.size > 0 && names.has(value) ? undefined : unfilledPart(own, kind);
       if (word === undefined) {
+        const isNewToken = unresolvedTokenIn(own) !== undefined && (kind !== 'name' || addNew(names, value));
+        if (isNewToken) report({ object: set.object, path: [...path], ...ofToken(fieldOf(path), value)! });
         if (kind === 'image' && hasEmptyPart(value)) {
           report({ object: set.object, path: [...path], ...emptyPart(value) });
         }
@@ -175,6 +184,26 @@ function kindOf(key: string, path: FieldPath): TextKind {
 
 function fieldOf(path: FieldPath): string {
   return String(path.filter((key) => typeof key === 'string').at(-1));
+}
+
+function tokensBelow(object: Json, value: Json, path: FieldPath): Problem[] {
+  if (typeof value === 'string') {
+    const token = ofToken(fieldOf(path), value);
+    return token ? [{ object, path, ...token }] : [];
+  }
+  const entries = Array.isArray(value) ? [...value.entries()] : Object.entries(map(value));
+  return entries.flatMap(([key, item]) => tokensBelow(object, item, [...path, key]));
+}
+
+function ofToken(field: string, value: string): Pick<Problem, 'word' | 'isToken' | 'message' | 'fix'> | undefined {
+  const word = unresolvedTokenIn(value);
+  if (word === undefined) return undefined;
+  return {
+    word,
+    isToken: true,
+    message: causing(`${field} has a token that was not resolved`, 'the pods get that text instead of the value'),
+    fix: 'deploy the stack with an output for the token, and then synthesize the manifests with its resolver, such as AwsCdkResolver',
+  };
 }
 
 function ofTemplate(field: string, value: string): Pick<Problem, 'word' | 'severity' | 'message' | 'fix'> | undefined {

@@ -187,6 +187,7 @@ function severityFactsOf(rule: Rule, result: RuleResult): SeverityFacts {
   return {
     proof: isForeign(rule.id) ? undefined : proofOf(rule, result),
     mayExistElsewhere: problem.outside,
+    isToken: problem.isToken,
     isOfSomeVersions,
     mayFailApply: mayBeRejected || isConstraint(rule),
   };

@@ -30,6 +30,8 @@ export interface SeverityFacts {
   readonly isHarmlessPlaceholder?: boolean;
   /** The finding is about the placeholders of an object whose name, such as `CHANGEME`, asks to be replaced. */
   readonly isStarter?: boolean;
+  /** The finding is about a token of the AWS CDK or CDK for Terraform. */
+  readonly isToken?: boolean;
 }
 
 /** A finding with what its severity depends on. A finding about a file or a setting has no object. */
@@ -153,6 +155,12 @@ const SETTINGS: SeverityStep = {
   decide: ({ finding }, { configured }) => (finding.acknowledgeable ? configured?.get(finding.ruleId) : undefined),
 };
 
+const LATER_TOKEN: SeverityStep = {
+  name: 'later-token',
+  reason: 'the synth of a stack has to pass before its tokens have values',
+  decide: ({ severityFacts }, { isSynth }) => (isSynth && severityFacts?.isToken ? 'info' : undefined),
+};
+
 const DECLARED_PORT: SeverityStep = {
   name: 'declared-port',
   reason: 'the author of a construct knows which ports the server listens on',
@@ -191,6 +199,7 @@ export const SEVERITY_STEPS: readonly SeverityStep[] = [
   STARTER,
   LOCAL_CLUSTER,
   SETTINGS,
+  LATER_TOKEN,
   DECLARED_PORT,
   DECLARED_CLAIM,
   USED_OBJECT,

@@ -1,7 +1,7 @@
 import { shellPath } from '../../../model/identity/shell-word';
 import { awaitsSubstitution } from '../../../model/objects/completion/replaced-values';
-import { type FieldPath, type Json, text } from '../../../model/values/json';
-import { isFilledInLater } from '../../../model/values/placeholders';
+import { type FieldPath, type Json, text, valueAt } from '../../../model/values/json';
+import { isFilledInLater, unresolvedTokenIn } from '../../../model/values/placeholders';
 import type { InputProblem } from '../../../model/yaml/input-problem';
 import { isForeign } from '../../../rules/rule';
 import { causing } from '../../../text/message';
@@ -17,7 +17,9 @@ const OF_BYTES = /^[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+$/;
 export function isPlaceholder(ruleId: string, object: Json, path: FieldPath): boolean {
   const isByHand = (value: string): boolean => ASKING.test(value) || (path[0] === 'data' && OF_BYTES.test(value));
   const isOne = (value: unknown): boolean => isFilledInLater(value) || isByHand(text(value) ?? '');
-  return !isForeign(ruleId) && awaitsSubstitution(object, path, isOne);
+  // No substitution gives a token its value, and the rule missing-value says what does.
+  const hasToken = unresolvedTokenIn(text(valueAt(object, path)) ?? '') !== undefined;
+  return !isForeign(ruleId) && !hasToken && awaitsSubstitution(object, path, isOne);
 }
 
 /** Whether an object is a template for people to copy, because even its name asks to be replaced. */
