@@ -218,7 +218,7 @@ test('exports that are first read after a reset of the module cache still see th
 test('an app that esbuild has bundled with the package synthesizes outside of any installation', () => {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-bundled-'));
   const contents = `const lib = require(${JSON.stringify(index)}); ${DECLARE}
-    declare(lib, 'db').addPodFile('/etc/start.sh', 'echo {name}');
+    declare(lib, 'db').addPodFile('/etc/start.sh', 'echo {fqdn}');
     console.log(app.synthYaml())`;
   try {
     const outfile = join(folder, 'app.js');

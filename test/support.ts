@@ -7,6 +7,9 @@ export function chart(namespace: string | undefined = 'prod'): Chart {
   return new Chart(Testing.app(), 'test', { namespace });
 }
 
+/** For `acknowledge`, in a test of `autoscale` that declares no autoscaler. */
+export const SCALED_ELSEWHERE = { 'autoscaler-missing': 'the platform scales it' };
+
 export interface WorkloadUnderTest {
   readonly chart: Chart;
   readonly workload: StatefulWorkload;

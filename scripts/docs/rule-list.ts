@@ -85,9 +85,9 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ['job-before-source', 'warning', true, 'no ConfigMap or Secret that a Job of `addJob()` reads depends on that Job'],
   [
     'pod-file-literals',
-    'warning',
+    'error',
     true,
-    'a template of `addPodFile()` with unknown words in braces beside placeholders states its `literals`',
+    'a template of `addPodFile()` with a placeholder that is an ordinary word, such as `{host}`, states its `literals`',
   ],
   ['pod-file-placeholder', 'warning', true, 'a template of `addPodFile()` has no mistyped placeholder'],
   ['pod-file-unused', 'warning', true, 'each override of `addPodFile()` is for a pod that exists'],
@@ -259,7 +259,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ['server-config-map-size', 'warning', true, 'the ConfigMaps of a server are small enough to be applied'],
   [
     'autoscaler-missing',
-    'warning',
+    'error',
     true,
     'with `autoscale` or `markHasAutoscaler()`, the app has a HorizontalPodAutoscaler for the StatefulSet, which otherwise runs a single pod',
   ],

@@ -265,8 +265,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /**
    * Gives each pod its own read-only file, for example a configuration file with the pod's ID and address.
    *
-   * The placeholders of `StatefulIdentity.peers`, such as `{name}`, `{fqdn}` and `{ordinal+1}`, are replaced during the
-   * synth. All other text stays as it is, including other braces, `${name}` and `{{name}}`. The files are stored in the
+   * The placeholders of `StatefulIdentity.peers`, such as `{fqdn}` and `{ordinal+1}`, are replaced during the synth.
+   * Ordinary words such as `{name}` are replaced only if you set `literals`. All other text stays as it is, including other braces, `${name}` and `{{name}}`. The files are stored in the
    * ConfigMap `<statefulset>-pod-files`, so do not put passwords in them.
    *
    * A changed template or override restarts all pods. Scaling restarts none, unless it changes the template, as it does

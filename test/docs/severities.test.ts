@@ -53,7 +53,7 @@ test.each([
   ['a constant of the file', 'service-type-fields', ['error']],
   ['the id of an imported rule', 'governing-service-exists', ['warning']],
   ['a condition', 'probe-port-exists', ['error', 'warning']],
-  ['a spread constant', 'pod-file-literals', ['warning']],
+  ['a spread constant', 'pod-file-placeholder', ['warning']],
   ['a call of acceptableError()', 'server-peer-port-open', ['error']],
   ['a call of warning()', 'server-wal-size', ['warning']],
 ])('the severities of a construct are read from %s', (_, id, severities) => {

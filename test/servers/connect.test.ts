@@ -389,9 +389,14 @@ describe("a connection URL's password that is in a Secret of the same cdk8s app"
     },
   );
 
-  sampledTest.each(["azAZ09-._~=!*'()", '${PASSWORD}', '$DB_PASSWORD', '<path:shop#password>', 'ENC[AES256_GCM,data:a/b]'])(
-    'gets no error if it is URL-safe or a placeholder, such as %s',
-    (password) => expect(withSecret({ stringData: { password } })).toEqual([]),
+  sampledTest.each([
+    "azAZ09-._~=!*'()",
+    '${PASSWORD}',
+    '$DB_PASSWORD',
+    '<path:shop#password>',
+    'ENC[AES256_GCM,data:a/b]',
+  ])('gets no error if it is URL-safe or a placeholder, such as %s', (password) =>
+    expect(withSecret({ stringData: { password } })).toEqual([]),
   );
 
   test('gets no error if the client uses no URL, or if the Secret is in another namespace', () => {

@@ -11,7 +11,7 @@ import {
   Prometheus,
   StatefulWorkloadProps,
 } from '../../src';
-import { chart, db, mistakes, refusal, rendered, ruleIds, set, yaml } from '../support';
+import { SCALED_ELSEWHERE, chart, db, mistakes, refusal, rendered, ruleIds, set, yaml } from '../support';
 
 const TWENTY = { growTo: Size.gibibytes(20) };
 
@@ -112,7 +112,11 @@ describe('the growTo option of a claim', () => {
   });
 
   test('renders PVCs up to the maximum of an autoscaled StatefulSet, with a warning', () => {
-    const { chart: scope, workload } = withLog(TWENTY, { replicas: undefined, autoscale: { min: 2, max: 3 } });
+    const { chart: scope, workload } = withLog(TWENTY, {
+      replicas: undefined,
+      autoscale: { min: 2, max: 3 },
+      acknowledge: SCALED_ELSEWHERE,
+    });
     expect(Object.keys(sizes(scope))).toEqual(['log-db-0', 'log-db-1', 'log-db-2']);
     expect(ruleIds(workload, 'warning')).toContain('claim-growth-autoscaled');
   });

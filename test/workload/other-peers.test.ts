@@ -14,7 +14,7 @@ describe('otherPeers() in a file of addPodFile()', () => {
     const { workload, chart } = db({ ordinalsStart: 1 });
     const [names, hosts] = [workload.otherPeers('"{peer}"'), workload.otherPeers('{host}', { separator: ' ' })];
     workload.addPeerServices();
-    workload.addPodFile('/etc/db.conf', `{name}: [${names}] ${hosts}`);
+    workload.addPodFile('/etc/db.conf', `{name}: [${names}] ${hosts}`, { literals: [] });
     expect(rendered(chart)['ConfigMap/db-pod-files'].data).toEqual({
       'db-1_etc_db.conf': 'db-1: ["db-2-peer","db-3-peer"] db-2.db db-3.db',
       'db-2_etc_db.conf': 'db-2: ["db-1-peer","db-3-peer"] db-1.db db-3.db',

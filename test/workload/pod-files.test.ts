@@ -5,7 +5,7 @@ import { type PodFileOptions, StatefulWorkload, type StatefulWorkloadProps, Upda
 import { readConfig } from '../../src/check/engine/settings/config';
 import { compare } from '../../src/diff/pipeline/compare';
 import { fillFile } from '../../src/model/identity/template';
-import { chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
+import { SCALED_ELSEWHERE, chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
 
 function withFile(template: string, props: StatefulWorkloadProps = {}, options?: PodFileOptions) {
   const made = db(props);
@@ -20,8 +20,13 @@ const override = (ordinal: number, template: string): PodFileOptions => ({ overr
 
 describe('addPodFile()', () => {
   test('writes a file for each pod from the start ordinal to the maximum of autoscale', () => {
-    const props = { replicas: undefined, autoscale: { min: 2, max: 3 }, ordinalsStart: 5 };
-    expect(files('id={ordinal+1} {host}', props, override(6, 'primary {name}'))).toEqual({
+    const props = {
+      replicas: undefined,
+      autoscale: { min: 2, max: 3 },
+      ordinalsStart: 5,
+      acknowledge: SCALED_ELSEWHERE,
+    };
+    expect(files('id={ordinal+1} {host}', props, { ...override(6, 'primary {name}'), literals: [] })).toEqual({
       'db-5_etc_db.conf': 'id=6 db-5.db',
       'db-6_etc_db.conf': 'primary db-6',
       'db-7_etc_db.conf': 'id=8 db-7.db',
@@ -91,13 +96,6 @@ describe('addPodFile()', () => {
     ['an override of a stopped StatefulSet', [], ['x', { replicas: 0 }, override(0, 'y')]],
     ['swapped letters', ['pod-file-placeholder'], ['{fqnd}']],
     ['spaces in an offset', ['pod-file-placeholder'], ['{ordinal + 1}']],
-    ["ClickHouse's macros", ['pod-file-literals'], ['/clickhouse/tables/{uuid}/{shard}']],
-    ["Caddy's placeholders in an override", ['pod-file-literals'], ['x', {}, override(0, '{host} {http.request.uri}')]],
-    ['a format with a width', ['pod-file-literals'], ['id={ordinal}\nfmt={levelname:8} {name}']],
-    ['a format with an alignment', ['pod-file-literals'], ['{level: <8} {name}']],
-    ['a format of a time', ['pod-file-literals'], ['{time:%H:%M} {name}']],
-    ['a conversion', ['pod-file-literals'], ['{value!r} {name}']],
-    ['flow mappings beside a placeholder', [], ['{name} {port: 80} {color:red}']],
     ['a stated literal', [], ['{fqdn} {uuid}/{shard}', {}, { literals: ['{uuid}'] }]],
     ['an empty list of literals', [], ['{fqdn} {shard}', {}, { literals: [] }]],
     ['unknown words without a placeholder', [], ['{shard} {replica}']],
@@ -107,10 +105,25 @@ describe('addPodFile()', () => {
     expect(ruleIds(withFile(...args).workload, 'warning').filter((id) => id.startsWith('pod-file'))).toEqual(expected);
   });
 
-  test('names the replaced words in its warning, but not the unknown one, which may be a password', () => {
-    const { findings } = withFile('host={fqdn}\npassword=a{hunter2}').workload;
-    const { message } = findings.find(({ ruleId }) => ruleId === 'pod-file-literals')!;
-    expect(message).toMatch(/^line 2 has a word in braces .* replaces \{fqdn\} before/);
+  test.each(['{name}', '{host}', '{service}', '{namespace}', '{id}', '{uuid}', '{peer}'])(
+    'replaces the ordinary word %s only if literals are stated',
+    (word) => {
+      const refuses = (...args: Parameters<typeof withFile>) =>
+        ruleIds(withFile(...args).workload).includes('pod-file-literals');
+      expect([refuses(word), refuses('x', {}, override(0, word))]).toEqual([true, true]);
+      expect([[], [word]].map((literals) => refuses(word, {}, { literals }))).toEqual([false, false]);
+    },
+  );
+
+  test('needs no literals for distinctive placeholders, or for the variables of a program', () => {
+    expect(files('{fqdn} {ordinal+1} {serviceFqdn} ${name} %{host} {{id}} {shard}')['db-0_etc_db.conf']).toBe(
+      'db-0.db.prod.svc.cluster.local 1 db.prod.svc.cluster.local ${name} %{host} {{id}} {shard}',
+    );
+  });
+
+  test('names both ways out for ordinary words, and quotes nothing else, which may be a password', () => {
+    const message = refusal(withFile('{host} /users/{id} {fqdn}\npassword=a{hunter2}').chart);
+    expect(message).toMatch(/has \{host\}, \{id\}, which.*literals: \[\];.*literals: \['\{host\}', '\{id\}'\]/);
     expect(message).not.toContain('hunter2');
   });
 
@@ -120,7 +133,7 @@ describe('addPodFile()', () => {
       const sidecar = workload.addContainer({ name: 'sidecar', image: 'other:1' });
       const calls = [
         () => workload.addPodFile('/etc/db.conf', 'id={ordinal}', { containers: [container] }),
-        () => workload.addPodFile('/etc/db.conf', 'of={name}', { containers: [sidecar] }),
+        () => workload.addPodFile('/etc/db.conf', 'of={name}', { containers: [sidecar], literals: [] }),
       ];
       for (const call of isReversed ? calls.reverse() : calls) call();
       return rendered(scope);
@@ -164,7 +177,7 @@ describe('the files of single pods', () => {
       portNumber: 4222,
     });
     workload.claim('data', { storage: Size.gibibytes(1) }).mount(main, '/data');
-    workload.addPodFile('/etc/nats.conf', template, options);
+    workload.addPodFile('/etc/nats.conf', template, { ...options, literals: [] });
     return { workload, objects: () => Testing.synth(scope) };
   }
 

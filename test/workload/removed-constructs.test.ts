@@ -148,7 +148,7 @@ describe('CoreDnsPatch', () => {
 test.each([{ min: 3, max: 9 }, undefined])(
   'an autoscaler in another chart counts until it is removed (autoscale: %j)',
   (autoscale) => {
-    const warnings = (isRemoved: boolean): string[] => {
+    const errors = (isRemoved: boolean): string[] => {
       const { chart: scope, workload } = db({
         replicas: undefined,
         autoscale,
@@ -157,9 +157,9 @@ test.each([{ min: 3, max: 9 }, undefined])(
       const other = new Chart(App.of(scope), 'other', { namespace: 'prod' });
       new kplus.HorizontalPodAutoscaler(other, 'hpa', { target: workload, minReplicas: 3, maxReplicas: 9 });
       if (isRemoved) other.node.tryRemoveChild('hpa');
-      return ruleIds(workload, 'warning');
+      return ruleIds(workload);
     };
-    expect([warnings(false), warnings(true)]).toEqual([[], ['autoscaler-missing']]);
+    expect([errors(false), errors(true)]).toEqual([[], ['autoscaler-missing']]);
   },
 );
 
@@ -179,12 +179,7 @@ test('in an app with thousands of constructs, each workload is judged by its own
     ...range,
   });
   expect(['hpa', 'group', 'absent'].map((id) => scope.node.tryRemoveChild(id))).toEqual([true, true, false]);
-  expect(workloads.map((each) => ruleIds(each, 'warning').includes('autoscaler-missing'))).toEqual([
-    true,
-    true,
-    true,
-    false,
-  ]);
+  expect(workloads.map((each) => ruleIds(each).includes('autoscaler-missing'))).toEqual([true, true, true, false]);
 });
 
 describe('PlatformDefaults that are added after a removal', () => {
@@ -264,7 +259,7 @@ describe('a removed object that pods need', () => {
 
   test.each(['replaced', 'no longer used'])('gets a warning until it is %s', (cure) => {
     const { chart: scope, workload } = db();
-    workload.addPodFile('/etc/db.conf', '{name}');
+    workload.addPodFile('/etc/db.conf', '{fqdn}');
     const files = (workload.node.findChild('PodFiles') as ApiObject).toJson();
     workload.node.tryRemoveChild('PodFiles');
     expect(ruleIds(workload, 'warning')).toEqual(['referenced-objects-exist']);

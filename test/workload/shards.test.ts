@@ -10,7 +10,7 @@ import {
   type StatefulWorkloadProps,
   UpdatePolicy,
 } from '../../src';
-import { chart, db, mistakes, refusal, rendered, ruleIds, set, yaml } from '../support';
+import { SCALED_ELSEWHERE, chart, db, mistakes, refusal, rendered, ruleIds, set, yaml } from '../support';
 
 const COPIES = 'cdk8s-stateful.dev/copies';
 const sharded = (copies: number, props: StatefulWorkloadProps = {}) =>
@@ -119,7 +119,7 @@ describe('an autoscaler of pods with shards', () => {
     ['a ScaledObject that only adds pods', keda(kedaOnlyUp), 3, 5, []],
     ['a ScaledObject that comes back from zero with fewer pods', keda(kedaOnlyUp), 0, 5, ['shards-autoscaled']],
     ['a ScaledObject that stops and starts the only pod', keda({}), 0, 1, []],
-    ['one in other manifests', () => undefined, 3, 5, ['shards-autoscaled']],
+    ['one in other manifests', () => undefined, 3, 5, ['autoscaler-missing', 'shards-autoscaled']],
   ])('is judged by whether it removes some of them: %s', (_, addScaler, min, max, errors) => {
     const { chart: scope, workload } = sharded(1, { replicas: undefined, autoscale: { min, max } });
     addScaler(scope, min, max);
@@ -139,14 +139,14 @@ describe('an autoscaler of pods with shards', () => {
 describe('the errors about shards', () => {
   test.each<[string, StatefulWorkloadProps]>([
     ['pvc-when-scaled-delete', { claimRetention: { whenScaled: ClaimRetention.DELETE } }],
-    ['shards-autoscaled', { replicas: undefined, autoscale: { min: 3, max: 5 } }],
+    ['shards-autoscaled', { replicas: undefined, autoscale: { min: 3, max: 5 }, acknowledge: SCALED_ELSEWHERE }],
     ['copies-fit-replicas', { replicas: 1 }],
     ['pdb-copies', { disruption: Disruption.atMost(2) }],
     ['max-unavailable-copies', { updatePolicy: UpdatePolicy.rolling({ maxUnavailable: 2 }) }],
   ])('include %s, which check finds in the YAML too, and which can be acknowledged', (ruleId, props) => {
     expect(ruleIds(sharded(2, props).workload)).toEqual([ruleId]);
 
-    const text = yaml(sharded(2, { ...props, acknowledge: { [ruleId]: 'a test' } }).chart);
+    const text = yaml(sharded(2, { ...props, acknowledge: { ...props.acknowledge, [ruleId]: 'a test' } }).chart);
     const errorsIn = (manifests: string) =>
       new ManifestChecker()
         .checkYaml(manifests)

@@ -8,7 +8,7 @@ import {
   PeerSelection,
   PodDisruptionBudget,
 } from '../../src';
-import { app, chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
+import { app, chart, db, pod, refusal, rendered, ruleIds, set, SCALED_ELSEWHERE } from '../support';
 
 const IGNORE = 'cdk8s-stateful.dev/ignore';
 
@@ -128,7 +128,7 @@ describe('autoscaling a StatefulWorkload', () => {
 
   test('an autoscaler is rejected if a PodDisruptionBudget or certificate names were computed from a fixed number of replicas', () => {
     const scaled = (use: (w: ReturnType<typeof db>) => void, props: object = {}) => {
-      const it = db({ replicas: undefined, ...props });
+      const it = db({ replicas: undefined, acknowledge: SCALED_ELSEWHERE, ...props });
       use(it);
       it.workload.markHasAutoscaler();
       return ruleIds(it.workload);

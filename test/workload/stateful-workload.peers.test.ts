@@ -1,7 +1,7 @@
 import { App, Chart, JsonPatch, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Disruption, IpFamily, IpFamilyPolicy, Members, PodDefaults, StatefulWorkload } from '../../src';
-import { chart, db, pod, refusal, rendered, ruleIds, set, yaml } from '../support';
+import { SCALED_ELSEWHERE, chart, db, pod, refusal, rendered, ruleIds, set, yaml } from '../support';
 
 const peersOf = (scope: Chart) => Testing.synth(scope).filter((object) => /-peer$/.test(object.metadata.name));
 
@@ -132,6 +132,7 @@ describe('addPeerServices()', () => {
     const { chart: scope, workload } = db({
       replicas: undefined,
       autoscale: { min: 3, max: 5 },
+      acknowledge: SCALED_ELSEWHERE,
       ordinalsStart: 7,
       kubernetesVersion: '1.31',
     });
@@ -303,7 +304,7 @@ describe('mistakes with peer Services', () => {
   });
 
   test('an autoscaler without the autoscale prop is rejected, because new pods would get no Service', () => {
-    const { workload } = db({ replicas: undefined });
+    const { workload } = db({ replicas: undefined, acknowledge: SCALED_ELSEWHERE });
     workload.addPeerServices();
     workload.markHasAutoscaler();
     expect(workload.findings.filter((f) => f.severity === 'error')).toMatchObject([

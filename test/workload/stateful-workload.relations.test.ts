@@ -2,7 +2,7 @@ import { Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { TO_OTHER_DNS_PODS } from './dns-egress';
 import { Disruption, ExternalTrafficPolicy, Members, StatefulWorkload } from '../../src';
-import { chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
+import { SCALED_ELSEWHERE, chart, db, pod, refusal, rendered, ruleIds, set } from '../support';
 
 describe('the PodDisruptionBudget of a StatefulWorkload', () => {
   const spec = (props: object) => rendered(db(props).chart)['PodDisruptionBudget/db']?.spec;
@@ -91,7 +91,7 @@ describe('the PodDisruptionBudget of a StatefulWorkload', () => {
   });
 
   test('causes no error for the default of one replica if the workload has an autoscaler', () => {
-    const { workload } = db({ replicas: undefined });
+    const { workload } = db({ replicas: undefined, acknowledge: SCALED_ELSEWHERE });
     workload.markHasAutoscaler();
     expect(ruleIds(workload)).toEqual([]);
   });

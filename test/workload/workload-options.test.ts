@@ -16,7 +16,7 @@ import {
   UpdatePolicy,
   WhenUnsatisfiable,
 } from '../../src';
-import { db, pod, refusal, rendered, ruleIds, set } from '../support';
+import { SCALED_ELSEWHERE, db, pod, refusal, rendered, ruleIds, set } from '../support';
 
 describe('the Kubernetes version and cluster domain of a workload', () => {
   function inContext(context: Record<string, unknown>) {
@@ -429,6 +429,7 @@ describe('the spread prop', () => {
       constraints(undefined, {
         replicas: undefined,
         autoscale: { min: 1, max: 3 },
+        acknowledge: SCALED_ELSEWHERE,
         disruption: Disruption.allowOutage('a test'),
       }),
     ).toEqual([HOST, ZONE]);

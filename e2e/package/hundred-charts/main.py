@@ -14,7 +14,7 @@ for i in range(100):
         ports=[ContainerPort(name="redis", number=6379)],
     )
     redis.claim("data", storage=Size.gibibytes(5)).mount(server, "/data")
-    redis.add_pod_file("/etc/role", "replica {name}", overrides=[PodFileOverride(ordinal=0, template="primary {fqdn}")], containers=[server])
+    redis.add_pod_file("/etc/role", "replica {name}", overrides=[PodFileOverride(ordinal=0, template="primary {fqdn}")], containers=[server], literals=[])
     redis.add_client_service(pod_labels={"role": "primary"})
     redis.add_network_policy(client_groups=[ClientGroup(clients=[Pods.all(chart, "All")], ports=["redis"])])
     names = ConfigMap(chart, "Names", data={"names": " ".join(redis.certificate_names())})

@@ -20,6 +20,7 @@ for (let i = 0; i < 100; i++) {
   redis.addPodFile('/etc/role', 'replica {name}', {
     overrides: [{ ordinal: 0, template: 'primary {fqdn}' }],
     containers: [server],
+    literals: [],
   });
   redis.addClientService({ podLabels: { role: 'primary' } });
   redis.addNetworkPolicy({ clientGroups: [{ clients: [Pods.all(chart, 'All')], ports: ['redis'] }] });

@@ -68,7 +68,7 @@ function declare(chart: Chart): StatefulWorkload[] {
     const workload = new StatefulWorkload(chart, name, { runAs: 1000, disruption: Disruption.allowOutage('a test') });
     const command = ['sh', '-c', 'trap exit TERM; while :; do sleep 1 & wait $!; done'];
     workload.addContainer({ image: BUSYBOX, command, volumeMounts: mounts(volumes) });
-    workload.addPodFile(file, '{name}');
+    workload.addPodFile(file, '{name}', { literals: [] });
     return workload;
   });
 }

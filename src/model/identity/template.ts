@@ -78,7 +78,10 @@ function isOfProgram(template: string, at: number, text: string): boolean {
   return before === '$' || before === '%' || (before === '{' && after === '}');
 }
 
-/** Ordinary words such as `{post}` and `{names}` are too close to the other placeholders to be taken for typos. */
+/**
+ * The placeholders that no program is likely to use itself. Only they are checked for typos, because words such as `{post}`
+ * and `{names}` are too close to the others.
+ */
 const DISTINCTIVE: readonly string[] = ['fqdn', 'ordinal', 'serviceFqdn', 'peerFqdn'];
 
 /** The texts in a file that are almost a placeholder, each with the placeholder that was probably meant. */
@@ -95,29 +98,13 @@ export function mistypedPlaceholders(
   return found;
 }
 
-/** A word in braces in the text of a file. */
-export interface BracedWord {
-  /** The word with its braces. */
-  readonly text: string;
-  readonly index: number;
-  /** Whether `fillFile()` replaces it. */
-  readonly isPlaceholder: boolean;
-}
-
-/** A format of Python or Rust, as in `{level:<8}`, `{value!r}` and `{time:%H:%M}`. An entry such as `{key: value}` does not match. */
-const FORMAT = /(?:![rsa])?(?::(?:%[^{}\n]{1,40}|(?:[^{}\n]?[<>=^])?[+-]?#?\d*[,_]?(?:\.\d+)?[a-zA-Z%?]?))?/;
-const BRACED_WORD = new RegExp(`\\{([a-zA-Z_][\\w.]*)([+-]\\d+)?(${FORMAT.source})\\}`, 'g');
-
-/** Finds the placeholders of a file, and words of the same form such as `{shard}`, `{http.request.uri}` and `{levelname:8}`. */
-export function bracedWords(template: string): BracedWord[] {
-  const matches = [...template.matchAll(BRACED_WORD)];
-  return matches
-    .filter(({ 0: text, index }) => !isOfProgram(template, index, text))
-    .map(({ 0: text, 1: word, 2: offset, 3: format, index }) => ({
-      text,
-      index,
-      isPlaceholder: !format && (offset ? word === 'ordinal' : PLACEHOLDERS.includes(word)),
-    }));
+/** The placeholders in a file that are ordinary words, such as `{host}`, and may therefore be meant for its program. */
+export function ordinaryPlaceholders(template: string): string[] {
+  const isOrdinary = (word: string): boolean => PLACEHOLDERS.includes(word) && !DISTINCTIVE.includes(word);
+  const found = [...template.matchAll(PLACEHOLDER)].filter(
+    ({ 0: text, 1: word, 2: offset, index }) => !offset && isOrdinary(word) && !isOfProgram(template, index, text),
+  );
+  return [...new Set(found.map(([text]) => text))];
 }
 
 /** Placeholder values for a member whose ordinal is known at synth time. */

@@ -133,10 +133,10 @@ export interface PodFileOptions {
    * Placeholders that stay as they are, because they mean something to your server. For example, `['{id}']` keeps the
    * route `/users/{id}`.
    *
-   * If a template has other words in braces beside placeholders, the synth warns until you set this option. An empty list
-   * confirms that all placeholders are meant to be replaced.
+   * A template with an ordinary word such as `{name}`, `{host}` or `{id}` needs this option. An empty list says that all
+   * placeholders are to be replaced. `{fqdn}`, `{ordinal}`, `{serviceFqdn}` and `{peerFqdn}` do not need it.
    *
-   * @default - all placeholders are replaced
+   * @default - the synth fails if a template has a placeholder that is an ordinary word
    */
   readonly literals?: string[];
 }

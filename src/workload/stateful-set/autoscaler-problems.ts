@@ -8,7 +8,7 @@ import type { DeclarationProblem } from '../stages/problem';
 import type { Rendered } from '../stages/rendered-app';
 import type { ReplicaRange } from '../stateful-workload-props';
 
-/** Warns if `spec.replicas` is left to an autoscaler that the app does not have. */
+/** Reports that `spec.replicas` is left to an autoscaler that the app does not have. */
 export function missingAutoscalerProblems(
   statefulSet: Rendered,
   range: ReplicaRange | undefined,
@@ -20,7 +20,6 @@ export function missingAutoscalerProblems(
   return [
     {
       ruleId: AUTOSCALER_MISSING,
-      severity: 'warning',
       acknowledgeable: true,
       field: 'autoscale',
       message:

@@ -84,7 +84,7 @@ export function declare(choices: readonly Choice[]): Declared {
 
   if (given.restoreClaims) workload.restoreClaims('data', given.restoreClaims);
   if (given.extendContainer) workload.extendContainer(container, given.extendContainer);
-  if (given.addPodFile) workload.addPodFile('/etc/db.conf', '{name} {ordinal}', given.addPodFile);
+  if (given.addPodFile) workload.addPodFile('/etc/db.conf', '{fqdn} {ordinal}', given.addPodFile);
   if (given.addClientService) workload.addClientService(given.addClientService);
   if (given.exposeViaService) workload.exposeViaService(given.exposeViaService);
   if (given.addPeerServices) workload.addPeerServices(given.addPeerServices);

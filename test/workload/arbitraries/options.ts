@@ -146,7 +146,7 @@ export function optionValues(scope: Construct): Values {
       terminationMessagePath: ['/tmp/message'],
       terminationMessagePolicy: [lib.TerminationMessagePolicy.FALLBACK_TO_LOGS_ON_ERROR],
     },
-    addPodFile: { containers: [[]], literals: [['{name}']], overrides: [[{ ordinal: 1, template: 'primary' }]] },
+    addPodFile: { containers: [[]], literals: [['{fqdn}']], overrides: [[{ ordinal: 1, template: 'primary' }]] },
     addClientService: {
       ...ofCustomService(),
       externalTrafficPolicy: [lib.ExternalTrafficPolicy.LOCAL],

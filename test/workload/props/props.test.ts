@@ -4,7 +4,7 @@ import { ClusterContext, Disruption, Members, StatefulWorkloadProps, UpdatePolic
 import { describeArgument } from '../../../src/io/describe-argument';
 import { entriesWithoutValue } from '../../../src/workload/props/entries-without-value';
 import { settings } from '../../../src/workload/stages/cluster-settings';
-import { chart, db, mistakes, ruleIds, set } from '../../support';
+import { SCALED_ELSEWHERE, chart, db, mistakes, ruleIds, set } from '../../support';
 
 describe('the props of a StatefulWorkload', () => {
   const IGNORE = 'cdk8s-stateful.dev/ignore';
@@ -20,7 +20,9 @@ describe('the props of a StatefulWorkload', () => {
   });
 
   test('the autoscale prop is recorded in an annotation, and replicas is omitted', () => {
-    const { metadata, spec } = set(db({ replicas: undefined, autoscale: { min: 2, max: 5 } }).chart);
+    const { metadata, spec } = set(
+      db({ replicas: undefined, autoscale: { min: 2, max: 5 }, acknowledge: SCALED_ELSEWHERE }).chart,
+    );
     expect([metadata.annotations['cdk8s-stateful.dev/replicas'], spec.replicas]).toEqual(['2-5', undefined]);
   });
 

@@ -47,7 +47,7 @@ describe('an autoscaler', () => {
       'KEDA targets a Deployment by default',
       range(2),
       keda(2, 5, { scaleTargetRef: { name: 'db' } }),
-      ['warning autoscaler-missing'],
+      ['error autoscaler-missing'],
     ],
     ['a HorizontalPodAutoscaler never reaches zero', range(0), hpa, [OWNS]],
   ])('gives the right findings if %s', (_, props, scaler, expected) => {

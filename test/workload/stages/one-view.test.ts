@@ -73,16 +73,9 @@ describe('a second synth of the same app', () => {
     new kplus.k8s.KubeHorizontalPodAutoscalerV2(other, 'Scaler', {
       spec: { scaleTargetRef, minReplicas: 3, maxReplicas: 5 },
     });
-    const warningsOfSynth = (): string => {
-      const write = jest.spyOn(process.stderr, 'write').mockImplementation(() => true);
-      app.synthYaml();
-      const printed = write.mock.calls.join();
-      write.mockRestore();
-      return printed;
-    };
-    expect(warningsOfSynth()).not.toContain('autoscaler-missing');
+    app.synthYaml();
     other.node.tryRemoveChild('Scaler');
-    expect(warningsOfSynth()).toContain('autoscaler-missing');
+    expect(() => app.synthYaml()).toThrow('autoscaler-missing');
   });
 });
 
@@ -93,14 +86,11 @@ describe('a workload on which markHasAutoscaler() is called by hand', () => {
     return workload;
   };
 
-  test.each([0, 2500])('gets the same warning as all others beside %d ConfigMaps', (count) => {
+  test.each([0, 2500])('gets the same error as all others beside %d ConfigMaps', (count) => {
     const scope = chart();
     for (let i = 0; i < count; i++) new kplus.ConfigMap(scope, `config-${i}`);
     const workloads = ['a', 'b'].map((id) => marked(scope, id));
-    expect(workloads.map((workload) => ruleIds(workload, 'warning'))).toEqual([
-      ['autoscaler-missing'],
-      ['autoscaler-missing'],
-    ]);
+    expect(workloads.map((workload) => ruleIds(workload))).toEqual([['autoscaler-missing'], ['autoscaler-missing']]);
   });
 
   test('can acknowledge that the autoscaler is elsewhere', () => {

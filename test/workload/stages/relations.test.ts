@@ -493,11 +493,11 @@ describe('validating a workload against the other objects of its chart', () => {
   });
 });
 
-describe('the warning that a workload with the autoscale prop has no autoscaler', () => {
-  const warned = (use: (it: ReturnType<typeof db>) => void) => {
+describe('the error that a workload with the autoscale prop has no autoscaler', () => {
+  const errorsAfter = (use: (it: ReturnType<typeof db>) => void) => {
     const it = db({ replicas: undefined, autoscale: { min: 3, max: 5 } });
     use(it);
-    return it.workload.findings.filter((f) => f.severity === 'warning').map((f) => [f.ruleId, f.message]);
+    return it.workload.findings.filter((f) => f.severity === 'error').map((f) => [f.ruleId, f.message]);
   };
   const plain =
     (name: string, kind = 'StatefulSet', metadata: object = {}) =>
@@ -517,20 +517,20 @@ describe('the warning that a workload with the autoscale prop has no autoscaler'
   ];
 
   test('is given if the chart has no HorizontalPodAutoscaler', () => {
-    expect(warned(() => undefined)).toEqual(missing);
+    expect(errorsAfter(() => undefined)).toEqual(missing);
   });
 
   test('is given if the HorizontalPodAutoscaler targets another name, kind or namespace', () => {
-    expect(warned(plain('other'))).toEqual(missing);
-    expect(warned(plain('db', 'Deployment'))).toEqual(missing);
-    expect(warned(plain('db', 'StatefulSet', { namespace: 'stage' }))).toEqual(missing);
+    expect(errorsAfter(plain('other'))).toEqual(missing);
+    expect(errorsAfter(plain('db', 'Deployment'))).toEqual(missing);
+    expect(errorsAfter(plain('db', 'StatefulSet', { namespace: 'stage' }))).toEqual(missing);
   });
 
   test('is not given with a matching HorizontalPodAutoscaler, or if it is acknowledged', () => {
-    expect(warned(plain('db'))).toEqual([]);
-    expect(warned(({ workload }) => workload.acknowledge('autoscaler-missing', 'KEDA scales it'))).toEqual([]);
+    expect(errorsAfter(plain('db'))).toEqual([]);
+    expect(errorsAfter(({ workload }) => workload.acknowledge('autoscaler-missing', 'KEDA scales it'))).toEqual([]);
     expect(
-      warned(({ workload, container }) => {
+      errorsAfter(({ workload, container }) => {
         expect(container.resources).toEqual({});
         new kplus.HorizontalPodAutoscaler(workload, 'hpa', {
           target: workload,

@@ -18,18 +18,23 @@ function workloadOf(lib: Library, chart: Chart, props: StatefulWorkloadProps): S
 
 /** The ways to call `addPodFile()`. */
 const FILES: Readonly<Record<string, (workload: StatefulWorkload) => void>> = {
-  'one file': (workload) => workload.addPodFile('/etc/member.conf', MEMBER_FILE),
+  'one file': (workload) => workload.addPodFile('/etc/member.conf', MEMBER_FILE, { literals: [] }),
   'an override': (workload) =>
     workload.addPodFile('/etc/member.conf', MEMBER_FILE, {
       overrides: [{ ordinal: 1, template: `${MEMBER_FILE}seed=true\n` }],
+      literals: [],
     }),
   'two files with one name, for different containers': (workload) => {
-    workload.addPodFile('/etc/ledger/member.conf', MEMBER_FILE, { containers: [workload.containers[0]] });
-    workload.addPodFile('/etc/helper/member.conf', 'pod={name}\n', { containers: [workload.containers[1]] });
+    workload.addPodFile('/etc/ledger/member.conf', MEMBER_FILE, { containers: [workload.containers[0]], literals: [] });
+    workload.addPodFile('/etc/helper/member.conf', 'pod={name}\n', {
+      containers: [workload.containers[1]],
+      literals: [],
+    });
   },
   'literals and the braces of JSON': (workload) =>
     workload.addPodFile('/etc/member.json', '{"host": "{fqdn}", "path": "/{id}"}\n', { literals: ['{id}'] }),
-  'an unknown word in braces': (workload) => workload.addPodFile('/etc/macros.conf', '{layer}/{name}\n'),
+  'an unknown word in braces': (workload) =>
+    workload.addPodFile('/etc/macros.conf', '{layer}/{name}\n', { literals: [] }),
   'a list of peers': (workload) => workload.addPodFile('/etc/peers', `{fqdn}\n${workload.peers('{fqdn}:7000')}\n`),
 };
 
@@ -65,11 +70,11 @@ export function podFileDeclarations(lib: Library): Declaration[] {
     ...withFiles,
     declaration('a workload that scales to zero', (chart) => scaledToZero(lib, chart)),
     declaration('a workload that scales to zero, with a file for each pod', (chart) =>
-      scaledToZero(lib, chart).addPodFile('/etc/member.conf', MEMBER_FILE),
+      scaledToZero(lib, chart).addPodFile('/etc/member.conf', MEMBER_FILE, { literals: [] }),
     ),
     declaration('a server class with a file for each pod', (chart) => {
       const cache = new lib.Memcached(chart, 'cache', { version: '1.6.39' });
-      cache.workload.addPodFile('/etc/member.conf', MEMBER_FILE);
+      cache.workload.addPodFile('/etc/member.conf', MEMBER_FILE, { literals: [] });
     }),
   ];
 }

@@ -140,7 +140,7 @@ export class Trial {
       if (this.defaults) this.library.PlatformDefaults.of(chart).add(this.defaults);
       const server = this.driver.declare(chart, this.driver.name, { ...this.props, ...change }, this.library);
       server.connect(this.writer.declare(chart));
-      if (this.podFile) server.workload.addPodFile(this.podFile.path, this.podFile.template);
+      if (this.podFile) server.workload.addPodFile(this.podFile.path, this.podFile.template, { literals: [] });
       if (this.peersFile) {
         // A list of the initial members would need a `bootstrapSize` when `issueCertificate()` renders five replicas.
         const peers = server.workload.otherPeers('{name}', { members: this.library.PeerSelection.all() });

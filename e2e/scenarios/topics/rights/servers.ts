@@ -126,7 +126,7 @@ function declareWithHelpers(chart: Chart): void {
   PlatformDefaults.of(chart).add({ readOnlyRootFilesystem: true, podLabels: { team: 'web' } });
   const init = { image: NGINX, command: ['chown', '-R', 'nginx', PAGES] };
   const web = declareServer(chart, 'web', OF_NGINX, { props: BASELINE, init, emptyDirs: ['/var/cache/nginx', '/run'] });
-  web.addPodFile('/etc/pod-name', '{name}');
+  web.addPodFile('/etc/pod-name', '{name}', { literals: [] });
   web.addJob('setup', { command: ['sh', '-ec', 'touch /tmp/own; chown nginx /tmp/own'] });
 }
 

@@ -1,4 +1,4 @@
-import { bracedWords, mistypedPlaceholders } from '../../../model/identity/template';
+import { mistypedPlaceholders, ordinaryPlaceholders } from '../../../model/identity/template';
 import { POD_FILE_LITERALS, POD_FILE_PLACEHOLDER } from '../../../rules/rule';
 import { differsByTypo } from '../../../text/nearest';
 import type { DeclarationProblem } from '../../stages/problem';
@@ -6,7 +6,7 @@ import type { DeclarationProblem } from '../../stages/problem';
 const WARNING = { severity: 'warning', acknowledgeable: true } as const;
 
 /**
- * Warns about words in braces that `addPodFile()` may treat differently from what the user means.
+ * Reports words in braces that `addPodFile()` may treat differently from what the user means.
  *
  * @param templates the template of one file and those of its overrides
  */
@@ -26,24 +26,17 @@ export function braceProblems(
       fix: `write ${meant}, or list ${text} in literals`,
     }));
   // A user who has stated literals, even none, has looked at the braces.
-  const mixed = literals ? [] : templates.flatMap((template) => mixedBraces(field, template, typos));
-  return [...ofTypos, ...mixed.slice(0, 1)];
+  const ordinary = literals ? [] : ordinaryPlaceholders(templates.join('\n'));
+  return ordinary.length === 0 ? ofTypos : [...ofTypos, undecided(field, ordinary)];
 }
 
-/** The message does not quote the unknown word, because it may be a part of a password. */
-function mixedBraces(field: string, template: string, typos: ReadonlyMap<string, string>): DeclarationProblem[] {
-  const words = bracedWords(template);
-  const unknown = words.find(({ text, isPlaceholder }) => !isPlaceholder && !typos.has(text));
-  const replaced = [...new Set(words.filter(({ isPlaceholder }) => isPlaceholder).map(({ text }) => text))];
-  if (unknown === undefined || replaced.length === 0) return [];
-  const line = template.slice(0, unknown.index).split('\n').length;
-  return [
-    {
-      ...WARNING,
-      ruleId: POD_FILE_LITERALS,
-      field,
-      message: `line ${line} has a word in braces that is not a placeholder, so the program seems to fill in such words itself, but the synth replaces ${replaced.join(', ')} before the program reads the file`,
-      fix: `list the words that belong to the program, as in literals: ['${replaced.at(-1)}']; or write literals: [] if all of them are meant for the synth`,
-    },
-  ];
+function undecided(field: string, words: readonly string[]): DeclarationProblem {
+  const all = words.map((word) => `'${word}'`).join(', ');
+  return {
+    ruleId: POD_FILE_LITERALS,
+    acknowledgeable: true,
+    field,
+    message: `the template has ${words.join(', ')}, which the synth would replace, but many programs fill in such words themselves, and would silently get a wrong file`,
+    fix: `to have the synth replace every placeholder, pass the option literals: []; to keep words for the program, list them, as in literals: [${all}]`,
+  };
 }
