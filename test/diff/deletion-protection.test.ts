@@ -26,8 +26,8 @@ describe.each(['preventDeletion', 'deletionProtection'])('the prop %s', (prop) =
   const on = () => (prop === 'preventDeletion' ? server(NEW) : withOldProtection());
   const isBinding = ({ kind }: { kind: string }) => kind === 'ValidatingAdmissionPolicyBinding';
   const warning = (binding: any) => ({ ...binding, spec: { ...binding.spec, validationActions: ['Warn'] } });
-  // The StatefulSet and the Namespace lose three annotations each.
-  const annotations = Array(prop === 'preventDeletion' ? 6 : 0).fill(expect.stringContaining('annotation'));
+  // The StatefulSet loses three annotations. The Namespace keeps its own for the sake of the PVCs.
+  const annotations = Array(prop === 'preventDeletion' ? 3 : 0).fill(expect.stringContaining('annotation'));
 
   test.each<[string, () => object[], unknown[]]>([
     ['it is turned off', () => server({}), annotations],

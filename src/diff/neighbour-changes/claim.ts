@@ -1,14 +1,9 @@
 import { REFUSED, judgeResize } from './claim-size';
 import type { NeighbourChange } from './neighbour-change';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
-import {
-  APP_COMPONENT,
-  GROWN_LABEL,
-  NEVER_PRUNED,
-  RESTORED_LABEL,
-  RESTORE_RECEIPT_COMPONENT,
-} from '../../model/identity/labels';
+import { APP_COMPONENT, GROWN_LABEL, RESTORED_LABEL, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
 import { HELM_CONDITION, hasKeepPolicy, keepCommand } from '../../model/objects/helm-policy';
+import { missingKeepAnnotations } from '../../model/objects/storage/deletion-policies';
 import { CLASS_ANNOTATION, MARK_DEFAULT_CLASS, storageClassOf } from '../../model/objects/storage/storage-class';
 import { type Json, map } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
@@ -77,9 +72,9 @@ function effectOfRemoval(claim: Json, appliedBy: AppliedBy | undefined, losesNam
     return 'pruning its Namespace deletes it regardless of its annotations, and also its data unless the volume is retained';
   }
   if (appliedBy === 'helm' && (hasKeepPolicy(claim) || isLive(claim))) return effectUnderHelm(claim);
-  const annotations = map(claim.metadata?.annotations);
-  const isKept = Object.entries(NEVER_PRUNED).every(([key, value]) => annotations[key] === value);
-  if (!isKept) return 'pruning deletes it, and also its data unless the volume is retained';
+  if (missingKeepAnnotations(claim).length > 0) {
+    return 'pruning deletes it, and also its data unless the volume is retained';
+  }
   const underOthers = `Argo CD and Flux keep it, but kubectl apply --prune deletes it with its data unless you first remove its annotation ${LAST_APPLIED}`;
   return appliedBy === undefined ? `${underOthers}; ${HELM_CONDITION}` : underOthers;
 }

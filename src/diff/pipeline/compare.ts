@@ -39,6 +39,7 @@ import { reviewNoLongerApplied } from '../review/no-longer-applied';
 import { reviewOverlappingRestarts } from '../review/overlapping-restarts';
 import { reviewOwnEndpoints } from '../review/own-endpoints';
 import { reportOwnParts } from '../review/own-parts';
+import { reviewUnkeptNamespaces } from '../review/unkept-namespaces';
 import { reviewUnrendered } from '../review/unrendered';
 import { reviewVariableNumbers } from '../review/variable-numbers';
 
@@ -95,6 +96,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reviewOverlappingRestarts(renderings, results);
   reviewMissingObjects(renderings, results);
   reviewDeletionProtection(renderings, results);
+  reviewUnkeptNamespaces(renderings, results);
   reportRemovedCustomResources(renderings, results);
   reviewUnrendered(renderings, results);
   reviewNoLongerApplied(renderings, results);

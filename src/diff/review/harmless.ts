@@ -51,7 +51,7 @@ export const HARMLESS = {
     reason: 'The same program runs on the same data',
   },
   neverPruned: {
-    change: 'A StatefulSet or a Namespace gets the annotations of `preventDeletion`',
+    change: 'A StatefulSet, a Namespace or a PVC gets the annotations against pruning',
     reason: 'They only keep Argo CD, Flux and Helm from deleting it',
   },
   brokenPodEviction: {

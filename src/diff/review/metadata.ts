@@ -1,8 +1,8 @@
 import { type Concern, review } from './concern';
 import { harmless } from './harmless';
 import type { SelectedLabels } from './selected-labels';
-import { ALLOW_DELETION_ANNOTATION, NEVER_PRUNED } from '../../model/identity/labels';
-import { neverPrunedValue } from '../../model/objects/storage/deletion-policies';
+import { ALLOW_DELETION_ANNOTATION, OUTLIVES_APP } from '../../model/identity/labels';
+import { keptByDefaultValue, neverPrunedValue } from '../../model/objects/storage/keep-annotations';
 import { type FieldPath, type Json, map } from '../../model/values/json';
 import { changedKeys } from '../engine/differences';
 import { type Field, itemIn } from '../engine/field';
@@ -37,8 +37,8 @@ const LINTER_ANNOTATION = /^(kube-score|(ignore-check\.)?kube-linter\.io|checkov
 /** Annotations that tell Helm, Argo CD or Flux how to apply and delete an object. */
 const APPLYING_ANNOTATION = /^(helm\.sh|argocd\.argoproj\.io|kustomize\.toolkit\.fluxcd\.io)\//;
 
-/** The kinds that `preventDeletion` annotates. */
-const PROTECTED_KINDS = new Set(['StatefulSet', 'Namespace']);
+/** The kinds that a workload keeps from being pruned. */
+const PROTECTED_KINDS = new Set(['StatefulSet', 'Namespace', 'PersistentVolumeClaim']);
 
 /** The metadata of an object or a pod template before and after a change. */
 export interface MetadataChange {
@@ -113,5 +113,6 @@ function riskOfAnnotation(key: string): string {
 }
 
 function onlyStopsPruning(key: string, old: unknown, next: unknown): boolean {
-  return Object.hasOwn(NEVER_PRUNED, key) && next === neverPrunedValue(key, old);
+  if (!Object.hasOwn(OUTLIVES_APP, key)) return false;
+  return next === neverPrunedValue(key, old) || next === keptByDefaultValue(key, old);
 }

@@ -89,6 +89,9 @@ export const KEPT_BY_ARGO_CD: Readonly<Record<string, string>> = {
   'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
 };
 
+/** The annotations of an object that outlives its app. Argo CD still calls the app synced once it has left the manifests. */
+export const OUTLIVES_APP: Readonly<Record<string, string>> = { ...NEVER_PRUNED, ...KEPT_BY_ARGO_CD };
+
 /** The facts that a construct states about the images of one StatefulSet, as JSON in the form of the setting `images`. */
 export const IMAGES_ANNOTATION = 'cdk8s-stateful.dev/images';
 

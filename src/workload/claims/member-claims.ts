@@ -1,6 +1,6 @@
 import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { GROWN_LABEL, KEPT_BY_ARGO_CD, NEVER_PRUNED, RESTORED_LABEL } from '../../model/identity/labels';
+import { GROWN_LABEL, OUTLIVES_APP, RESTORED_LABEL } from '../../model/identity/labels';
 import { claimName } from '../../model/identity/names';
 import type { StatefulIdentity } from '../identity/stateful-identity';
 import { guardInHelmChart } from '../stages/helm-chart';
@@ -14,8 +14,6 @@ export interface WorkloadWithClaims extends IConstruct {
   readonly matchLabels: Record<string, string>;
   readonly _internals: { report(...problems: DeclarationProblem[]): void };
 }
-
-const ANNOTATIONS = { ...NEVER_PRUNED, ...KEPT_BY_ARGO_CD };
 
 interface MemberClaim {
   readonly object: ApiObject;
@@ -79,7 +77,7 @@ export class MemberClaims {
     const name = claimName(metadata.name, identity.setName, ordinal);
     // The StatefulSet controller also adds the selector's labels to the PVCs that it creates.
     const labels = { ...metadata.labels, ...matchLabels };
-    const annotations = { ...metadata.annotations, ...ANNOTATIONS };
+    const annotations = { ...metadata.annotations, ...OUTLIVES_APP };
     const differences = {};
     const body = (): kube.PersistentVolumeClaimSpec => ({ ...spec, ...differences });
     const object = this.make(id, 'v1', 'PersistentVolumeClaim', { name, labels, annotations }, body);

@@ -26,6 +26,7 @@ import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { withoutUndefined } from '../values/compact';
 import type { DefaultsLevel } from '../values/defaults-level';
 import type * as kube from '../values/kubernetes';
+import { resolvedValue } from '../values/tokens';
 
 interface PodOwner extends kplus.Workload {
   readonly replicas: number;
@@ -61,6 +62,15 @@ export class DeclaredPod {
 
   public get claimNames(): string[] {
     return [...this.claims.keys()];
+  }
+
+  /** The names of the PVCs that all pods share. */
+  public get mountedClaimNames(): string[] {
+    const { containers, initContainers, volumes } = this.owner;
+    const mounted = [...containers, ...initContainers].flatMap(({ mounts }) => mounts.map(({ volume }) => volume));
+    return [...mounted, ...volumes]
+      .filter(({ name }) => !this.claims.has(name))
+      .flatMap((volume) => resolvedValue(volume._toKube().persistentVolumeClaim?.claimName) ?? []);
   }
 
   public get claimTemplates(): kube.PersistentVolumeClaim[] {

@@ -1,12 +1,11 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { neverPrune } from './never-pruned';
+import { isInClusterOf, neverPrune } from './never-pruned';
 import { PROTECTION_MINOR, type Protected, protectionBindingSpec, protectionPolicySpec } from './protection-spec';
 import { protectionName } from '../../model/identity/names';
 import { SYNC_WAVE } from '../../model/objects/ordering/sync-waves';
 import type { Json } from '../../model/values/json';
 import { protectionSurvivesPrune, prunable } from '../../rules/identity/protection-survives-prune';
-import { ClusterContext } from '../cluster-context';
 import type { Declaration } from '../stages/declaration';
 import type { ObjectFactory } from '../stages/plain-object';
 import type { DeclarationProblem } from '../stages/problem';
@@ -50,13 +49,10 @@ export function protect(props: StatefulWorkloadProps, protectable: Protectable):
 /** A tool that prunes the StatefulSet also prunes its policy, so the policy alone cannot stop it. */
 function keepWithNamespace({ workload, declaration }: Protectable, namespace: string): void {
   const { subject: statefulSet } = declaration;
-  const clusterOf = ({ node }: IConstruct): unknown => node.tryGetContext(ClusterContext.CLUSTER);
-  // A chart that names no cluster may be applied to each.
-  const isInCluster = (object: ApiObject): boolean => [undefined, clusterOf(workload)].includes(clusterOf(object));
   let namespaces: readonly ApiObject[] = [];
   neverPrune(statefulSet, workload);
   declaration.beforeRendering((app) => {
-    namespaces = app.named('Namespace', namespace).filter(isInCluster);
+    namespaces = app.named('Namespace', namespace).filter((object) => isInClusterOf(workload, object));
     for (const object of [statefulSet, ...namespaces]) neverPrune(object, workload);
   });
   declaration.checkAtSynth(({ rendered }) => {

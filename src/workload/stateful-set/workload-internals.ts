@@ -3,6 +3,7 @@ import * as kplus from 'cdk8s-plus-28';
 import { fixedReplicaProblems, missingAutoscalerProblems } from './autoscaler-problems';
 import { protect } from './deletion-protection';
 import { ignoredOptions, ignoredPodMetadata } from './ignored-options';
+import { keepData } from './kept-data';
 import { recreateProblems } from './recreate-problems';
 import { statefulSetSpec } from './stateful-set-spec';
 import { UpdatePolicy } from './update-policy';
@@ -156,6 +157,7 @@ export class WorkloadInternals {
     this.budget = addBudget(props, { name, make, declaration, use, selector: () => labelSelector(workload) });
     for (const [ruleId, reason] of Object.entries(props.acknowledge ?? {})) declaration.acknowledge(ruleId, reason);
     protect(props, { workload, declaration, make, namespace: this.namespace.ask(), claims: () => this.pod.claimNames });
+    keepData(props, { workload, declaration, pod: this.pod });
 
     declaration.report(...ofCluster, ...accepted.problems, ...recreateProblems(props.updatePolicy, target), ...ofName);
     declaration.report(...labelProblems(this.labels), ...ignoredOptions(props));

@@ -44,6 +44,7 @@ describe.each([App, FastApp])('a Namespace in a chart that is written before tha
     second.toJson();
     namespaceIn(first);
     expect(annotations()).toEqual({
+      'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
       [SYNC_OPTIONS]: 'Prune=false,Delete=false',
       'helm.sh/resource-policy': 'keep',
       'kustomize.toolkit.fluxcd.io/prune': 'disabled',

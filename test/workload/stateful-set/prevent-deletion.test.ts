@@ -17,6 +17,7 @@ const KEPT = {
   'helm.sh/resource-policy': 'keep',
   'kustomize.toolkit.fluxcd.io/prune': 'disabled',
 };
+const OUTLIVING = { ...KEPT, 'argocd.argoproj.io/compare-options': 'IgnoreExtraneous' };
 const storage = Size.gibibytes(1);
 
 function chartIn(app: App, id = 'app', cluster?: string): Chart {
@@ -106,7 +107,7 @@ describe('the annotations of preventDeletion', () => {
     const first = chartIn(app, 'namespaces');
     addWorkload(chartIn(app));
     addNamespace(first);
-    expect([annotationsOf(app, 'StatefulSet'), annotationsOf(app, 'Namespace')]).toEqual([KEPT, KEPT]);
+    expect([annotationsOf(app, 'StatefulSet'), annotationsOf(app, 'Namespace')]).toEqual([KEPT, OUTLIVING]);
   });
 
   test.each([
@@ -121,12 +122,12 @@ describe('the annotations of preventDeletion', () => {
     expect(warningsOf(workload)).toEqual([]);
     workload.metadata.addAnnotation(SYNC_OPTIONS, own);
     expect(annotationsOf(app, 'StatefulSet')).toEqual({ ...KEPT, [SYNC_OPTIONS]: merged });
-    expect(annotationsOf(app, 'Namespace')).toEqual({ ...KEPT, [SYNC_OPTIONS]: merged, team: 'shop' });
+    expect(annotationsOf(app, 'Namespace')).toEqual({ ...OUTLIVING, [SYNC_OPTIONS]: merged, team: 'shop' });
   });
 
   test.each([
-    ['east', 'east', KEPT],
-    ['east', undefined, KEPT],
+    ['east', 'east', OUTLIVING],
+    ['east', undefined, OUTLIVING],
     ['east', 'west', undefined],
     [undefined, 'west', undefined],
   ])(
@@ -154,7 +155,7 @@ describe('the annotations of preventDeletion', () => {
     const chart = chartIn(app);
     addNamespace(chart, 'prod', { [SYNC_OPTIONS]: 'Prune=confirm' });
     addWorkload(chart);
-    expect(annotationsOf(app, 'Namespace')).toEqual(KEPT);
+    expect(annotationsOf(app, 'Namespace')).toEqual(OUTLIVING);
     chart.node.tryRemoveChild('db');
     expect(annotationsOf(app, 'Namespace')).toEqual({ [SYNC_OPTIONS]: 'Prune=confirm' });
   });

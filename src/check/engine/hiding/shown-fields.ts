@@ -1,5 +1,5 @@
 // What a report may show if values are hidden. Everything that this file does not list is hidden.
-import { NEVER_PRUNED, QUORUM } from '../../../model/identity/labels';
+import { OUTLIVES_APP, QUORUM } from '../../../model/identity/labels';
 import { classNames, directoryNames } from '../../../model/values/server-words';
 
 /**
@@ -53,7 +53,7 @@ export const CHOICES: ReadonlySet<string> = new Set([
     IfHealthyBudget AlwaysAllow RuntimeDefault Unconfined Localhost ALL Opaque File FallbackToLogsOnError
     metadata.name metadata.namespace spec.nodeName status.podIP status.hostIP privileged baseline restricted
     true false cdk8s Helm ${QUORUM}`),
-  ...Object.values(NEVER_PRUNED),
+  ...Object.values(OUTLIVES_APP),
   ...classNames(),
 ]);
 

@@ -1,6 +1,6 @@
 import { NEVER_PRUNED } from '../../identity/labels';
 import { PROTECTION_CONDITION, protectionName } from '../../identity/names';
-import { SYNC_OPTIONS, syncOptionsIn, withSyncOptions } from '../../identity/sync-options';
+import { syncOptionsIn } from '../../identity/sync-options';
 import { type Json, list, map, text } from '../../values/json';
 import type { ObjectSet } from '../object-set';
 
@@ -53,10 +53,4 @@ export function missingKeepAnnotations(object: Json): string[] {
     const present = syncOptionsIn(text(annotations[key]) ?? '');
     return !syncOptionsIn(NEVER_PRUNED[key]).every((option) => present.includes(option));
   });
-}
-
-/** The value of an annotation of `NEVER_PRUNED`, merged with the value that the object has. */
-export function neverPrunedValue(key: string, own: unknown): string {
-  if (key !== SYNC_OPTIONS) return NEVER_PRUNED[key];
-  return withSyncOptions(text(own) ?? '', syncOptionsIn(NEVER_PRUNED[key]));
 }
