@@ -90,7 +90,12 @@ const PURE_SUBFOLDERS: AllowedImports = {
   ],
   'workload/snapshots/blocks': ['model'],
   'rehearse': REHEARSAL_IMPORTS,
-  'dns/advice': ['model/corefile', 'model/identity'],
+  'dns/advice': [
+    'model/corefile',
+    'model/identity',
+    'model/objects/hosts/cluster-dns-config.ts',
+    'model/objects/storage/keep-annotations.ts',
+  ],
   'cli/templates': ['text'],
   'cli/registry': ['text', 'facts', 'model'],
   ...eachImports(CHECK_LOGIC, ['text', 'model', 'rules']),

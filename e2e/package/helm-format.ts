@@ -24,7 +24,7 @@ new Prometheus(new Chart(app, 'monitoring', { namespace: 'prod' }), 'prometheus'
   growTo: Size.gibibytes(2),
   ruleGroups: [{ name: 'ours', rules: [${JSON.stringify(rule)}] }],
 });
-new CoreDnsPatch(new Chart(app, 'cluster-dns'), 'coredns', { platform: DnsPlatform.k3s() });
+new CoreDnsPatch(new Chart(app, 'cluster-dns'), 'coredns', { platform: DnsPlatform.k3s(), ownsConfiguration: true });
 app.synth();
 `;
   fs.writeFileSync(path.join(app, 'main.ts'), main);

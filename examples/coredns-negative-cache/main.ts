@@ -54,6 +54,8 @@ export class ClusterDnsChart extends Chart {
     this.patch = new CoreDnsPatch(this, 'coredns', {
       platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.28' }),
       current: CurrentCorefile.fromFile(join(__dirname, 'corefile.before')),
+      // Only this repository writes the ConfigMap. Otherwise, write false and give its owner the files of writeFiles().
+      ownsConfiguration: true,
     });
   }
 }

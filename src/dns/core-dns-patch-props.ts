@@ -18,7 +18,22 @@ export interface CoreDnsPatchProps {
   readonly platform: DnsPlatform;
 
   /**
-   * The current Corefile of your cluster.
+   * Whether this app is the only one that writes to the object that configures the cluster's DNS, such as the ConfigMap
+   * `coredns` or `coredns-custom`.
+   *
+   * With `false`, the chart stays empty. Call `writeFiles()`, which writes a patch and a Kustomize component for the owner.
+   *
+   * With `true`, the chart holds the whole object, even after you have fetched the patched Corefile again. Applying it can
+   * remove what others have written, and `kubectl delete -f` deletes it. Before you change `true` to `false`, follow
+   * "Give up the ownership" in the reference of the CoreDNS patch, or a prune can delete the object.
+   *
+   * @default - none. You can omit it only if no object has to change, as on EKS or with a Corefile that needs no change
+   */
+  readonly ownsConfiguration?: boolean;
+
+  /**
+   * The current Corefile of your cluster. If its owner takes your Kustomize component, provide the file in their
+   * repository, because the one in the cluster already has the patch.
    *
    * @default - none. You can omit it only on AKS, k3s, DigitalOcean, Gardener and OpenShift, where the change is made
    * outside the Corefile, and on GKE with kube-dns, which has no Corefile

@@ -23,7 +23,10 @@ test.each([
 test('CoreDnsPatch gives the delay of LocalDNS and its cure in afterwards, and the way out in costs', () => {
   const chart = new Chart(Testing.app(), 'app', { namespace: 'prod' });
   new StatefulWorkload(chart, 'db', { replicas: 3, containers: [{ image: 'example.com/db:1.0' }] });
-  const patch = new CoreDnsPatch(new Chart(chart.node.root, 'dns'), 'patch', { platform: DnsPlatform.aks() });
+  const patch = new CoreDnsPatch(new Chart(chart.node.root, 'dns'), 'patch', {
+    platform: DnsPlatform.aks(),
+    ownsConfiguration: true,
+  });
   expect(patch.afterwards.slice(-2)).toEqual([expect.stringContaining(DELAY), expect.stringContaining(SETTINGS)]);
   expect(patch.costs).toContainEqual(expect.stringContaining(PEER_SERVICES));
 });

@@ -22,13 +22,14 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const OLD = CurrentCorefile.fromText(kubeadm('cache 30'));
 const PLATFORM = DnsPlatform.kubeadm({ kubernetesVersion: '1.29' });
+const OWNER = { platform: PLATFORM, current: OLD, ownsConfiguration: true };
 
 /** An app with a namespaced chart for workloads and another for the cluster's DNS. */
 function declare(props: Partial<CoreDnsPatchProps> = {}, namespace?: string) {
   const app = Testing.app();
   const prod = new Chart(app, 'prod', { namespace: 'prod' });
   const dns = new Chart(app, 'dns', { namespace });
-  const patch = new CoreDnsPatch(dns, 'coredns', { platform: PLATFORM, current: OLD, ...props });
+  const patch = new CoreDnsPatch(dns, 'coredns', { ...OWNER, ...props });
   return { app, prod, dns, patch };
 }
 
@@ -55,6 +56,7 @@ test('CoreDnsPatch renders one ConfigMap in its own chart, and covers the worklo
         name: 'coredns',
         namespace: 'kube-system',
         annotations: {
+          'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
           'argocd.argoproj.io/sync-options': 'ServerSideApply=true,Prune=false,Delete=false',
           'kustomize.toolkit.fluxcd.io/prune': 'disabled',
           'kustomize.toolkit.fluxcd.io/ssa': 'merge',
@@ -80,8 +82,7 @@ test('CoreDnsPatch covers only the listed workloads when the workloads prop is s
   const { workload } = db({}, prod, 'db');
   db({}, prod, 'etcd');
   const one = new CoreDnsPatch(new Chart(app, 'one'), 'coredns', {
-    platform: PLATFORM,
-    current: OLD,
+    ...OWNER,
     workloads: [workload],
   });
   expect(one.corefile).toBe(disabled('db.prod.svc.cluster.local'));
@@ -95,8 +96,12 @@ test('CoreDnsPatch respects the props scope and denialOnly, and takes the cluste
     app.node.setContext(ClusterContext.KUBERNETES_VERSION, '1.30');
     db({}, new Chart(app, 'prod', { namespace: 'prod' }), 'db');
     const current = CurrentCorefile.fromText(kubeadm('cache 30').replace('cluster.local', domain));
-    return new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', { platform: DnsPlatform.kubeadm(), current, ...props })
-      .corefile;
+    return new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', {
+      ...OWNER,
+      platform: DnsPlatform.kubeadm(),
+      current,
+      ...props,
+    }).corefile;
   };
   expect(text({ scope: DnsScope.NAMESPACE })).toContain('disable denial prod.svc.cluster.local\n');
   expect(text({ scope: DnsScope.CLUSTER })).toContain('disable denial cluster.local\n');
@@ -188,11 +193,13 @@ describe('when CoreDnsPatch has nothing to render', () => {
   });
 
   test('with a Corefile that needs no change, the synth says how soon pods are found', () => {
-    expect(warnings({ current: CurrentCorefile.fromText(kubeadm(FIXED_CACHE)) })).toEqual([
-      "info [dns/coredns] nothing is written, because the cluster's DNS needs no change (kubeadm)\n" +
-        '  CoreDNS already expires these names soon enough: its Corefile needs no change\n' +
-        '  currently, a peer that was looked up too early and one that restarted are both found at once\n',
-    ]);
+    expect(warnings({ current: CurrentCorefile.fromText(kubeadm(FIXED_CACHE)), ownsConfiguration: undefined })).toEqual(
+      [
+        "info [dns/coredns] nothing is written, because the cluster's DNS needs no change (kubeadm)\n" +
+          '  CoreDNS already expires these names soon enough: its Corefile needs no change\n' +
+          '  currently, a peer that was looked up too early and one that restarted are both found at once\n',
+      ],
+    );
   });
 
   test('the synth still warns after writeFiles() was called, because that method does not say why it wrote nothing', () => {
@@ -317,7 +324,7 @@ test('CoreDnsPatch and DnsPlatform copy their props, so the app can reuse them f
   const platform = DnsPlatform.kubeadm(options);
   options.coreDnsVersion = '1.8.0';
   const workloads = [db({}, prod).workload];
-  const props = { platform, current: OLD, workloads, services: ['redis.cache'], scope: DnsScope.SERVICE };
+  const props = { ...OWNER, platform, workloads, services: ['redis.cache'], scope: DnsScope.SERVICE };
   const patch = new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', props);
   workloads.push(db({}, prod, 'later').workload);
   props.services.push('kafka.shop');
@@ -330,7 +337,7 @@ describe('app.synth() with a CoreDnsPatch', () => {
     const outdir = mkdtempSync(join(folder, 'out-'));
     const app = new App({ outdir });
     for (let at = 0; at < charts; at++) db({}, new Chart(app, `prod-${at}`, { namespace: `prod-${at}` }));
-    const patch = new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', { platform: PLATFORM, current, ...props });
+    const patch = new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', { ...OWNER, current, ...props });
     return { app, outdir, patch };
   };
 
@@ -456,7 +463,7 @@ describe('two CoreDnsPatch constructs in one app', () => {
       const { workload } = db({}, prod, `db-${at}`);
       const chart = new Chart(app, `dns-${at}`);
       if (cluster !== undefined) chart.node.setContext(ClusterContext.CLUSTER, cluster);
-      new CoreDnsPatch(chart, 'patch', { platform: PLATFORM, current: OLD, workloads: [workload], ...props });
+      new CoreDnsPatch(chart, 'patch', { ...OWNER, workloads: [workload], ...props });
       return chart;
     });
     return charts.flatMap((chart) => chart.node.children.flatMap(({ node }) => node.validate()));
@@ -488,13 +495,26 @@ describe('two CoreDnsPatch constructs in one app', () => {
     ).toEqual([
       expect.stringContaining('both change the zone db-0.prod.svc.cluster.local in ConfigMap coredns-custom'),
     ]);
+    expect(refused([custom, custom])).toEqual([]);
+  });
+
+  test.each([['a'], [undefined]])('fail if both own coredns-custom, and have the different keys %s and b', (key) => {
+    const custom = { platform: AKS, current: undefined };
     expect(
       refused([
-        { ...custom, key: 'a' },
+        { ...custom, key },
         { ...custom, key: 'b' },
       ]),
-    ).toEqual([]);
-    expect(refused([custom, custom])).toEqual([]);
+    ).toEqual([expect.stringContaining('both change the whole ConfigMap coredns-custom')]);
+  });
+
+  test('can write patches for different keys of coredns-custom', () => {
+    const app = Testing.app();
+    for (const key of ['a', 'b']) {
+      const props = { platform: AKS, ownsConfiguration: false, services: [`${key}.prod`], key };
+      new CoreDnsPatch(new Chart(app, key), 'patch', props).writeFiles(join(folder, `key-${key}`));
+    }
+    expect(() => app.synth()).not.toThrow();
   });
 
   test('fail if they change the same EKS add-on or the same OpenShift DNS operator', () => {
@@ -556,14 +576,14 @@ describe('two CoreDnsPatch constructs in one app', () => {
   test('fail if they are in the same chart, even on different platforms', () => {
     const { dns, prod } = declare();
     db({}, prod);
-    new CoreDnsPatch(dns, 'second', { platform: DnsPlatform.kind({ kubernetesVersion: '1.30' }), current: OLD });
+    new CoreDnsPatch(dns, 'second', { ...OWNER, platform: DnsPlatform.kind({ kubernetesVersion: '1.30' }) });
     expect(refusal(dns)).toContain('second-patch: dns/coredns and dns/second');
   });
 
   test('make writeFiles() of the second one throw if they change the same Corefile', () => {
     const { dns, prod, patch } = declare();
     const { workload } = db({}, prod);
-    const second = new CoreDnsPatch(dns, 'second', { platform: PLATFORM, current: OLD, workloads: [workload] });
+    const second = new CoreDnsPatch(dns, 'second', { ...OWNER, workloads: [workload] });
     expect(() => second.writeFiles(join(folder, 'second'))).toThrow(
       '[dns/second] second-patch: dns/coredns and dns/second: both change the Corefile of ConfigMap kube-system/coredns',
     );
@@ -577,7 +597,7 @@ test('CoreDnsPatch.writeFiles() writes one file per format into the given direct
   db({}, prod);
   const into = join(folder, 'files');
   expect(patch.writeFiles(into)).toEqual(
-    ['coredns.yaml', 'coredns.patch.json', 'kustomization.yaml', 'coredns.patch.yaml', 'coredns.Corefile'].map((name) =>
+    ['coredns.patch.json', 'kustomization.yaml', 'coredns.yaml', 'coredns.patch.yaml', 'coredns.Corefile'].map((name) =>
       join(into, name),
     ),
   );

@@ -21,7 +21,7 @@ function synthWith(props: CoreDnsPatchProps, before: Use, after: Use = () => und
   const app = Testing.app();
   const prod = new Chart(app, 'prod', { namespace: 'prod' });
   db({}, prod, 'first');
-  const patch = new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', props);
+  const patch = new CoreDnsPatch(new Chart(app, 'dns'), 'coredns', { ...props, ownsConfiguration: true });
   before(patch);
   db({}, prod, 'later');
   after(patch);

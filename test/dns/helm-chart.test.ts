@@ -26,7 +26,13 @@ function fetched(Corefile: string, annotations?: object): Props {
 function objects(app: App, ...patches: Props[]): any[] {
   const chart = new Chart(app, 'dns');
   patches.forEach(
-    (props, i) => new CoreDnsPatch(chart, `patch-${i}`, { ...on('1.31'), services: ['db.prod'], ...props }),
+    (props, i) =>
+      new CoreDnsPatch(chart, `patch-${i}`, {
+        ...on('1.31'),
+        services: ['db.prod'],
+        ownsConfiguration: true,
+        ...props,
+      }),
   );
   return Testing.synth(chart);
 }
@@ -56,7 +62,9 @@ describe('CoreDnsPatch in a Helm chart', () => {
     const found = objects(helmApp(), props);
     expect(found).toMatchObject([{ metadata: { name: 'coredns' }, data: { Corefile } }]);
     expect(guardOf(found[0])).toContain('lookup');
-    expect(objects(new App(), props)).toEqual([]);
+    const unstated = { ...props, ownsConfiguration: undefined };
+    expect(() => objects(helmApp(), unstated)).toThrow('owner-unknown');
+    expect(objects(new App(), unstated)).toEqual([]);
   });
 
   test.each<[string, Props]>([
@@ -64,7 +72,7 @@ describe('CoreDnsPatch in a Helm chart', () => {
     ['that default with the widest scope', { ...fetched(WHOLE_CLUSTER), ...on('1.32'), scope: DnsScope.CLUSTER }],
     ['a ConfigMap that kubectl has applied with our annotations', fetched(PATCHED, kept())],
   ])('does not bring %s into the release', (_, props) => {
-    expect(objects(helmApp(), props)).toEqual([]);
+    expect(objects(helmApp(), { ...props, ownsConfiguration: undefined })).toEqual([]);
   });
 
   test('keeps rendering the patched Corefile of NodeLocal DNSCache', () => {
@@ -77,10 +85,7 @@ describe('CoreDnsPatch in a Helm chart', () => {
     expect(objects(helmApp(), behind(first[1].data.Corefile))).toEqual(first);
   });
 
-  test('renders the ConfigMap once for two patches, and prefers the one that changes it', () => {
-    expect(objects(helmApp(), fetched(PATCHED), fetched(PATCHED))).toHaveLength(1);
-    expect(objects(helmApp(), fetched(PATCHED), { ...fetched(PATCHED), services: ['mq.prod'] })).toMatchObject([
-      { data: { Corefile: expect.stringContaining('mq.prod') } },
-    ]);
+  test.each([[['db.prod']], [['mq.prod']]])('refuses a second owner of the patched ConfigMap, for %j', (services) => {
+    expect(() => objects(helmApp(), fetched(PATCHED), { ...fetched(PATCHED), services })).toThrow('second-patch');
   });
 });

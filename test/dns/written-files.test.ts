@@ -32,7 +32,12 @@ function chartIn(app: App, id: string, cluster?: string): Chart {
 }
 
 function patchIn(chart: Chart, corefile = DEFAULTS.eks!, props: Partial<CoreDnsPatchProps> = {}): CoreDnsPatch {
-  return new CoreDnsPatch(chart, 'coredns', { platform: EKS, current: CurrentCorefile.fromText(corefile), ...props });
+  return new CoreDnsPatch(chart, 'coredns', {
+    platform: EKS,
+    current: CurrentCorefile.fromText(corefile),
+    ownsConfiguration: true,
+    ...props,
+  });
 }
 
 /** An app with these workloads and a patch, which is for EKS unless the props name another platform. */
@@ -101,10 +106,11 @@ describe('the files for EKS', () => {
     for (const workloads of [['db', 'mq'], ['mq']]) {
       expect(printedBy(declare(workloads)).join().split('\n')).toEqual([
         `info [dns/coredns] ${path} has changed, and takes effect only when you apply it:`,
+        '  the update replaces all configuration values of the add-on, so each time, first save them and merge all but corefile into this file:',
+        expect.stringMatching(/^ {2}aws eks describe-addon /),
         expect.stringMatching(
           /^ {2}aws eks update-addon .* --configuration-values file:.*eks-configuration-values.json'?$/,
         ),
-        '  this replaces all configuration values of the add-on: if it has others, merge them in first',
         '',
       ]);
     }

@@ -189,9 +189,9 @@ const PROCEDURES: readonly Procedure[] = [
     hazards: [[], [], ['diff-claim-removed']],
   },
   {
-    page: 'cluster-dns.md',
+    page: '../reference/coredns.md',
     title: 'a chart that no longer has the Corefile',
-    announcement: 'Skip the comparison with the live ConfigMap',
+    announcement: 'The cluster keeps the patch',
     states: [both(postgres(), corefile), postgres()],
     hazards: [['diff-dns-removed']],
   },
@@ -245,7 +245,8 @@ describe('the hazards that a guide announces', () => {
   test('are tested for every guide whose steps tell the reader to accept one', () => {
     const withoutSteps = ['ci.md'];
     const pages = readdirSync(GUIDES).filter((page) => textOf(page).includes('changes.md#accept-a-hazard'));
-    expect(pages.filter((page) => !withoutSteps.includes(page))).toEqual(distinct(PROCEDURES.map(({ page }) => page)));
+    const tested = PROCEDURES.map(({ page }) => page).filter((page) => !page.startsWith('../reference/'));
+    expect(pages.filter((page) => !withoutSteps.includes(page))).toEqual(distinct(tested));
   });
 });
 

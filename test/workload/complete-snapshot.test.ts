@@ -181,6 +181,7 @@ describe('IdentitySnapshot.complete()', () => {
       const dns = new Chart(app, 'dns');
       new CoreDnsPatch(dns, 'coredns', {
         platform: DnsPlatform.aks(),
+        ownsConfiguration: true,
         services: ['mq.other'],
         scope,
         key: scope && 'shop',

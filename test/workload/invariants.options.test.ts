@@ -153,6 +153,7 @@ describe('for any accepted combination of options', () => {
       const { clusterDomain = 'cluster.local' } = declared.given.props!;
       const dns = new Chart(App.of(declared.chart), 'dns');
       new CoreDnsPatch(dns, 'coredns', {
+        ownsConfiguration: true,
         platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.31' }),
         current: CurrentCorefile.fromText(
           `.:53 {\n  kubernetes ${clusterDomain} {\n    ttl 30\n  }\n  cache 30\n  reload\n}\n`,

@@ -116,6 +116,7 @@ describe('CoreDnsPatch', () => {
     new CoreDnsPatch(new Chart(App.of(scope), 'dns'), 'coredns', {
       platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.31' }),
       current: CurrentCorefile.fromText(COREFILE),
+      ownsConfiguration: true,
       workloads,
     });
 

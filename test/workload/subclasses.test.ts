@@ -53,7 +53,7 @@ class ClusterDns extends CoreDnsPatch {
     scope: Construct,
     public readonly props: { readonly key: string },
   ) {
-    super(scope, 'dns', { platform: DnsPlatform.k3s() });
+    super(scope, 'dns', { platform: DnsPlatform.k3s(), ownsConfiguration: true });
   }
 }
 

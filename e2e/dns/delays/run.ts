@@ -7,7 +7,6 @@ import { parse } from 'yaml';
 import { CASES, exampleCases, TOO_OLD } from './cases';
 import { DnsCase } from './dns-case';
 import { measureAll, Watched } from './measure';
-import { OWNERS_TEXT, ownersOfKeys } from './owners';
 import { asFinishedCase, failed, Result } from './result';
 import { Session } from './session';
 import { lateSets, setOfManifest } from './stateful-sets';
@@ -62,27 +61,25 @@ async function tooOld(session: Session): Promise<Result> {
 async function run(
   only: string | undefined,
   versions: readonly CoreDnsVersion[],
-): Promise<{ kubernetes: string; results: Result[]; owners: Result[] }> {
+): Promise<{ kubernetes: string; results: Result[] }> {
   const isNamed = (text: string) => text.includes(only ?? '');
   const wanted = ({ text, version, fix }: Pick<DnsCase, 'text' | 'version' | 'fix'>) =>
     versions.includes(version) && isNamed(`${text} ${version} ${fix}`);
   const { watched, other } = watchedSets(wanted);
   const refused = wanted(TOO_OLD);
-  const owned = isNamed(OWNERS_TEXT);
-  if (watched.length === 0 && !refused && !owned) {
+  if (watched.length === 0 && !refused) {
     throw new Error(`no case holds "${only}" in its text, version or fix`);
   }
   for (const version of versions) goBinary(coreDns(version));
   const session = await Session.start();
   try {
-    const owners = owned ? await ownersOfKeys(session.cluster.plane.client) : [];
     const old = refused ? [await tooOld(session)] : [];
     const results = [
       ...(watched.length > 0 ? await measureAll(session, watched, await session.otherSet(other)) : []),
       ...old,
     ];
-    if ([...results, ...owners].some(({ passed }) => !passed)) console.error(`all logs: ${session.keepLogs()}`);
-    return { kubernetes: session.cluster.plane.gitVersion, results, owners };
+    if (results.some(({ passed }) => !passed)) console.error(`all logs: ${session.keepLogs()}`);
+    return { kubernetes: session.cluster.plane.gitVersion, results };
   } catch (error) {
     throw new Error(`${(error as Error).message}\nall logs: ${session.keepLogs()}`);
   } finally {
@@ -104,17 +101,17 @@ async function measureDelays(context: TestContext, { json, only, oldVersions }: 
   }
   const start = performance.now();
   const versions = coreDnsVersions(oldVersions);
-  const { kubernetes, results, owners } = await run(only, versions);
+  const { kubernetes, results } = await run(only, versions);
   const seconds = Math.round((performance.now() - start) / 1000);
   context.diagnostic(
     `Kubernetes ${kubernetes}; a delay lasts from the endpoint in the API to the first answer with its address`,
   );
-  for (const result of [...results, ...owners]) await reportCase(context, asFinishedCase(result));
+  for (const result of results) await reportCase(context, asFinishedCase(result));
   if (json) {
     const machine = { node: process.version, cpus: availableParallelism() };
     writeFileSync(
       json,
-      `${JSON.stringify({ date: new Date().toISOString(), kubernetes, coreDns: versions, ...machine, seconds, results, owners }, undefined, 2)}\n`,
+      `${JSON.stringify({ date: new Date().toISOString(), kubernetes, coreDns: versions, ...machine, seconds, results }, undefined, 2)}\n`,
     );
   }
 }

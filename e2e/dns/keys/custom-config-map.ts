@@ -1,16 +1,14 @@
-import { ok, strictEqual } from 'assert';
 import { writeFileSync } from 'fs';
 import { stringify } from 'yaml';
 import { platformOf } from '../../../src/dns/advice/platforms';
-import { ran } from '../../../test/cli/terminal';
 import { kubernetesBinary } from '../../harness/build/kubernetes-binary';
 import { ADMIN, kubeconfig } from '../../harness/control-plane/access';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { execute, succeeded } from '../../harness/process/execute';
+import { Shell } from '../../linter/procedures/shell';
+import { patchByHand } from '../patch-by-hand';
 
 const PATH = '/api/v1/namespaces/kube-system/configmaps/coredns-custom';
-/** The command that `corefile patch` prints, without the name of the file. */
-const PRINTED = /^apply: kubectl (apply .* -f) FILE/m;
 
 /** The ConfigMap coredns-custom of a platform, which is changed with kubectl as users change it. */
 export class CustomConfigMap {
@@ -36,11 +34,7 @@ export class CustomConfigMap {
   public async patch(services: readonly string[]): Promise<void> {
     const version = this.platform === 'gardener' ? ['--gardener-version 1.145'] : [];
     const options = [`--platform ${this.platform}`, ...version, ...services.map((name) => `--for ${name}`)];
-    const { status, out, err } = await ran(`corefile patch ${options.join(' ')}`);
-    strictEqual(status, 0, err);
-    const printed = PRINTED.exec(err);
-    ok(printed, `no command is printed:\n${err}`);
-    await this.kubectl(`${printed[1]} -`, out);
+    await patchByHand(new Shell(this.plane, this.plane.folder.file('shell')), options.join(' '));
   }
 
   /** Applies the key that version 0.14.0 wrote for these Services, with the command that it printed. */

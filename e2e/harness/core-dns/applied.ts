@@ -24,6 +24,7 @@ export interface Applied {
 type Reader = (file: Rendered, advice: Advice, current: string) => Readonly<Record<string, string>>;
 
 const MAIN = '';
+const CUSTOM = 'coredns-custom';
 
 interface Operation {
   readonly op: string;
@@ -84,11 +85,12 @@ const READERS: Readonly<Partial<Record<Format, Reader>>> = {
   },
   'kustomize': ({ text }, advice, current) =>
     Object.fromEntries(
-      parseYaml(text).patches.map(({ target: { name }, patch }: any) => [
-        name,
-        patched(JSON.parse(patch), currentOf(advice, name, current)),
-      ]),
+      parseYaml(text).patches.flatMap(({ target: { kind, name }, patch }: any) => {
+        if (kind === 'DNS') return [[MAIN, fromOperator(parseYaml(patch), advice, current)]];
+        return name === CUSTOM ? [] : [[name, patched(JSON.parse(patch), currentOf(advice, name, current))]];
+      }),
     ),
+  'merge-patch': ({ text }, advice, current) => ({ [MAIN]: fromOperator(JSON.parse(text), advice, current) }),
   'corefile': ({ fileName, text }) => ({ [fileName.replace(/\.Corefile$/, '')]: text }),
   'eks-configuration-values': ({ text }) => ({ [MAIN]: JSON.parse(text).corefile }),
   'helm-values': ({ text }, advice, current) => ({ [MAIN]: rendered(text, advice, current) }),
@@ -114,8 +116,16 @@ const READERS: Readonly<Partial<Record<Format, Reader>>> = {
 
 /** The data that a file adds to the ConfigMap `coredns-custom`, or undefined for other formats. */
 function customOf(format: Format, { fileName, text }: Rendered): Record<string, string> | undefined {
-  if (format === 'server-block') return { [fileName]: text };
-  return format === 'coredns-custom' ? parseYaml(text).data : undefined;
+  if (fileName.endsWith('.server')) return { [fileName]: text };
+  if (format !== 'kustomize') return fileName.startsWith(CUSTOM) ? parseYaml(text).data : undefined;
+  const ofCustom = parseYaml(text).patches.find(({ target }: any) => target.name === CUSTOM);
+  return ofCustom && parseYaml(ofCustom.patch).data;
+}
+
+/** A change to NodeLocal DNSCache is a separate file, which may be a ConfigMap or a JSON patch instead of the format. */
+function readerOf({ object, text }: Rendered, format: Format): Reader {
+  if (object?.kind === 'ConfigMap') return configMap;
+  return READERS[text.startsWith('[') ? 'json-patch' : format]!;
 }
 
 /**
@@ -124,18 +134,13 @@ function customOf(format: Format, { fileName, text }: Rendered): Record<string, 
  * @param current the present Corefile of CoreDNS
  */
 export function applied(advice: Advice, format: Format, current: string): Applied {
-  const [first, ...fronts] = deliver(advice, format);
-  const onlyFront = advice.nodeLocalEdit && !advice.edit && !advice.serverBlock && advice.negativeTtl === undefined;
-  const custom = first && !onlyFront ? customOf(format, first) : undefined;
-  const reader = onlyFront && first.object ? configMap : READERS[format]!;
-  const texts = {
-    ...(first && !custom && reader(first, advice, current)),
-    // A change to NodeLocal DNSCache is a separate file, either in the same format or as a ConfigMap.
-    ...Object.assign(
-      {},
-      ...fronts.map((front) => (front.object ? configMap : READERS[format]!)(front, advice, current)),
-    ),
-  };
+  const files = deliver(advice, format);
+  const custom = files.map((file) => customOf(format, file)).find(Boolean);
+  const withCorefiles = files.filter((file) => format === 'kustomize' || !customOf(format, file));
+  const texts: Record<string, string> = Object.assign(
+    {},
+    ...withCorefiles.map((file) => readerOf(file, format)(file, advice, current)),
+  );
   const nodeLocal = advice.nodeLocalEdit && texts[advice.nodeLocalEdit.name];
   const corefile = texts[MAIN] ?? (advice.edit && texts[advice.edit.name]);
   return {

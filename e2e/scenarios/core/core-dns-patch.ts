@@ -56,7 +56,7 @@ async function patch(context: Context): Promise<Rendered<CoreDnsPatch>> {
   const dns = await dnsOf(context);
   const { declared, objects } = context.synth((chart) => {
     members(chart);
-    return new CoreDnsPatch(chart, 'dns', dns);
+    return new CoreDnsPatch(chart, 'dns', { ...dns, ownsConfiguration: true });
   });
   return { declared, objects: objects.filter(({ kind }) => kind === 'ConfigMap') };
 }

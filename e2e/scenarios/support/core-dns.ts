@@ -43,7 +43,12 @@ export async function dnsOf(context: Context): Promise<Pick<CoreDnsPatchProps, '
 export async function dnsPatchFor(context: Context, service: string): Promise<Rendered<CoreDnsPatch>> {
   const dns = await dnsOf(context);
   return context.synth(
-    (chart) => new CoreDnsPatch(chart, 'coredns', { ...dns, services: [`${service}.${context.namespace}`] }),
+    (chart) =>
+      new CoreDnsPatch(chart, 'coredns', {
+        ...dns,
+        ownsConfiguration: true,
+        services: [`${service}.${context.namespace}`],
+      }),
   );
 }
 

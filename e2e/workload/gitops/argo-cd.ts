@@ -1,9 +1,10 @@
 import { readFileSync } from 'fs';
-import { join } from 'path';
+import { dirname, join } from 'path';
 import { parse } from 'yaml';
 import { App, ApplyOptions, Controller, LIMIT } from './controller';
-import { Repository } from './repository';
+import { Files, Repository } from './repository';
 import { define, environment, listens, namespace, place } from './set-up';
+import { kustomizeBinary } from '../../harness/build/renderers';
 import { isGone } from '../../harness/control-plane/api-error';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
@@ -188,8 +189,8 @@ class Application implements App {
     this.path = `${APPLICATIONS}/${name}`;
   }
 
-  public async commit(objects: readonly KubernetesObject[]): Promise<void> {
-    this.revision = this.repository.commit(objects);
+  public async commit(objects: readonly KubernetesObject[], files?: Files): Promise<void> {
+    this.revision = this.repository.commit(objects, files);
     if (this.manualSync === undefined) return;
     await this.plane.client.patch(this.path, { operation: { sync: { ...this.manualSync, revision: this.revision } } });
   }
@@ -337,6 +338,7 @@ function state({
 function variables(plane: ControlPlane): Record<string, string> {
   return {
     ...environment(plane),
+    PATH: `${dirname(kustomizeBinary())}:${process.env.PATH}`,
     // This makes Argo CD treat the cluster in the kubeconfig as the one that it runs in.
     ARGOCD_FAKE_IN_CLUSTER: 'true',
     ARGOCD_GPG_ENABLED: 'false',

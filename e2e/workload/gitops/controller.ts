@@ -1,3 +1,4 @@
+import type { Files } from './repository';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 
 /** The timeout of a sync in seconds, allowing for a busy machine. */
@@ -30,8 +31,8 @@ export interface ApplyOptions {
 
 /** An Application of Argo CD or a Kustomization of Flux, with its repository. */
 export interface App {
-  /** Commits these objects in place of those that were there. */
-  commit(objects: readonly KubernetesObject[]): Promise<void>;
+  /** Commits these objects as manifests.yaml, in place of those that were there, and any further files. */
+  commit(objects: readonly KubernetesObject[], files?: Files): Promise<void>;
   /** From now on, later commits are applied in this way. */
   applyWith(options: ApplyOptions): Promise<unknown>;
   /** Makes the controller compare the repository with the cluster now, as it does every few minutes. */

@@ -3,7 +3,7 @@ import { join } from 'path';
 import { parse } from 'yaml';
 import { App, ApplyOptions, Controller, FluxOptions, LIMIT } from './controller';
 import { FluxSources } from './flux-sources';
-import { Repository } from './repository';
+import { Files, Repository } from './repository';
 import { define, environment, listens, namespace } from './set-up';
 import { isGone } from '../../harness/control-plane/api-error';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
@@ -94,8 +94,8 @@ class Kustomization implements App {
     this.path = `/apis/${API}/namespaces/${NAMESPACE}/kustomizations/${name}`;
   }
 
-  public async commit(objects: readonly KubernetesObject[]): Promise<void> {
-    this.revision = await this.sources.publish(this.name, this.repository, this.repository.commit(objects));
+  public async commit(objects: readonly KubernetesObject[], files?: Files): Promise<void> {
+    this.revision = await this.sources.publish(this.name, this.repository, this.repository.commit(objects, files));
   }
 
   public applyWith({ force }: ApplyOptions): Promise<unknown> {

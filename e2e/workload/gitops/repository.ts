@@ -1,8 +1,10 @@
 import { spawnSync } from 'child_process';
 import { mkdirSync, writeFileSync } from 'fs';
-import { join } from 'path';
+import { dirname, join } from 'path';
 import { pathToFileURL } from 'url';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+
+export type Files = Readonly<Record<string, string>>;
 
 const AUTHOR = ['-c', 'user.name=e2e', '-c', 'user.email=e2e@example.com', '-c', 'commit.gpgsign=false'];
 
@@ -20,9 +22,14 @@ export class Repository {
   /**
    * Commits these objects in place of those that were there.
    *
+   * @param files further files, by their paths
    * @returns the revision
    */
-  public commit(objects: readonly KubernetesObject[]): string {
+  public commit(objects: readonly KubernetesObject[], files: Files = {}): string {
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(this.folder, path)), { recursive: true });
+      writeFileSync(join(this.folder, path), text);
+    }
     // JSON is valid YAML.
     writeFileSync(
       join(this.folder, 'manifests.yaml'),

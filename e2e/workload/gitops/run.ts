@@ -3,6 +3,8 @@ import { Command, Option } from 'commander';
 import { APPS, WAITING_CLASS } from './apps';
 import { ClaimCase, claimCases } from './claim-cases';
 import { CLUSTER_DNS, keepsClusterDns } from './cluster-dns';
+import { DNS_BY_HAND, runByHand } from './dns-owners/by-hand';
+import { COREDNS_VERSION, DNS_OWNER_CASES, DnsOwnerCase, runDnsOwnerCases } from './dns-owners/in-git';
 import { Example, examples, staysSynced } from './examples';
 import { GROWTH_CASES, GrowthRun, growthRuns, runGrowth } from './growth';
 import {
@@ -28,7 +30,8 @@ import { Tool, TOOLS } from './tools';
 import * as checkout from '../../../src';
 import { goBinary, goSources } from '../../harness/build/go-binary';
 import { kubernetesBinary } from '../../harness/build/kubernetes-binary';
-import { ETCD, KUBERNETES_VERSIONS, KubernetesVersion, VERSIONS_BETWEEN } from '../../harness/build/programs';
+import { coreDns, ETCD, KUBERNETES_VERSIONS, KubernetesVersion, VERSIONS_BETWEEN } from '../../harness/build/programs';
+import { kustomizeBinary } from '../../harness/build/renderers';
 import { installPackages } from '../../harness/cluster/debian-packages';
 import { missingPackages, THIS_MACHINE } from '../../harness/cluster/requirements';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
@@ -81,6 +84,8 @@ async function runCutOff(options: Options): Promise<void> {
   for (const { program, sources } of toolsOf(options)) {
     goBinary(program);
     goSources(program, sources);
+    goBinary(coreDns(COREDNS_VERSION));
+    kustomizeBinary();
   }
   HELM_VERSIONS.forEach(helmOf);
   const inside = new RunInside(withLoopbackAlone(thisCommand()), {
@@ -97,6 +102,7 @@ interface Chosen {
   readonly claims: readonly ClaimCase[];
   readonly manifests: readonly Example[];
   readonly clusterDns: boolean;
+  readonly dnsOwners: readonly DnsOwnerCase[];
   readonly procedures: readonly Case[];
   readonly apps: readonly HealthyApp[];
   readonly laterApplies: boolean;
@@ -109,10 +115,11 @@ interface Chosen {
 }
 
 function refuseUnknownCases(version: KubernetesVersion, only: readonly string[]): void {
-  const ofSafeguards = [...CELLS.map(({ name }) => name), SECOND_INSTALLATION];
+  const ofSafeguards = [...CELLS.map(({ name }) => name), SECOND_INSTALLATION, DNS_BY_HAND];
   const others = [
     ...claimCases(true),
     CLUSTER_DNS,
+    ...DNS_OWNER_CASES,
     ...examples(),
     ...casesOn(version).map(procedureNamed),
     ...APPS,
@@ -136,6 +143,7 @@ function choose(tool: Tool, version: KubernetesVersion, only: readonly string[])
     claims: claims.filter(wanted),
     manifests: manifests.filter(wanted),
     clusterDns: wanted(CLUSTER_DNS),
+    dnsOwners: DNS_OWNER_CASES.filter(wanted),
     procedures: procedures.filter((each) => wanted(procedureNamed(each))),
     apps: APPS.filter(wanted),
     laterApplies: wanted(LATER_APPLIES),
@@ -157,6 +165,7 @@ async function runUnder(
     claims,
     manifests,
     clusterDns,
+    dnsOwners,
     procedures,
     apps,
     laterApplies,
@@ -190,6 +199,7 @@ async function runUnder(
       ...manifests.map((each) => staysSynced(controller, each)),
       ...(clusterDns ? [keepsClusterDns(plane, controller)] : []),
     ]);
+    for (const result of await runDnsOwnerCases({ plane, kubelet, tool, controller }, dnsOwners)) await report(result);
     // The default StorageClass is created only now, because the PVCs of the cases above would get it too.
     const waitingVolumes = await Volumes.start(plane.client, WAITING_CLASS, true);
     await runTogether([
@@ -243,6 +253,10 @@ function* safeguardTests(options: Options): Iterable<Test> {
     if (cells.length === 0) continue;
     const name = `the safeguards keep their objects as the manual says under ${deployer.id}`;
     yield [name, (context) => runCells(context, deployer, cells, { version, library })];
+  }
+  if (isWanted(DNS_BY_HAND) && release === undefined) {
+    const name = "the commands for the cluster's DNS keep what others have written with kubectl or Helm";
+    yield [name, (context) => runByHand(context, version)];
   }
   if (isWanted(SECOND_INSTALLATION)) {
     const name = 'a server that is installed after the last protected one was deleted refuses its deletion';

@@ -58,7 +58,7 @@ function withCluster(command: Command): Command {
     .option('--about-to-upgrade', 'prepare for an upgrade with kubeadm or kubespray', false)
     .option(
       '--key <name>',
-      'your own key in the ConfigMap coredns-custom, without .server; also use it as the field manager (default: cdk8s-stateful, which covers all Services)',
+      'your own key in the ConfigMap coredns-custom, without .server (default: cdk8s-stateful, which covers all Services)',
     );
 }
 
@@ -106,10 +106,10 @@ ${EXITS}`,
       `${platformList()}
 Examples:
   kubectl -n kube-system get configmap coredns -o yaml > coredns.yaml
-  cdk8s-stateful corefile patch --platform kubeadm --kubernetes-version 1.31 --for redis.prod --format json-patch coredns.yaml > patch.json
+  cdk8s-stateful corefile patch --platform kubeadm --kubernetes-version 1.31 --for redis.prod coredns.yaml > patch.json
   kubectl -n kube-system patch configmap coredns --type json --patch-file patch.json
 
-  cdk8s-stateful corefile patch --platform k3s --for redis.prod | kubectl apply --server-side --field-manager cdk8s-stateful -f -
+  cdk8s-stateful corefile patch --platform k3s --for redis.prod --format kustomize --out dns
 ${EXITS}`,
     );
   patch.action(async (file, options) => ended(await corefilePatch(terminal, file, options)));

@@ -70,6 +70,12 @@ function stepsToApply(files: readonly Rendered[], out: string | undefined): stri
   return needsPath ? [`replace ${SAVED_OUTPUT} with the file that you saved this output to`, ...steps] : steps;
 }
 
+/** Points to the component, unless the user has chosen a format. */
+function otherWay({ platform }: Advice, { format }: PatchOptions): string[] {
+  if (format !== undefined || !formatsOf(platform.delivery).includes('kustomize')) return [];
+  return ['if someone keeps the object in Git, give them the Kustomize component of --format kustomize instead'];
+}
+
 /** Rejects input with a character that could not be decoded, because the output would contain it in corrupted form. */
 function requireDecodedText(current: Current | undefined, path: string | undefined): void {
   const lost = current && undecodedCharacter(current);
@@ -126,7 +132,10 @@ export async function corefilePatch(
       report('cost', advice.costs),
       report('note', advice.notes),
       report('live', advice.live),
-      report('apply', advice.kind === 'nothing' ? [] : stepsToApply(files, options.out)),
+      report(
+        'apply',
+        advice.kind === 'nothing' ? [] : [...stepsToApply(files, options.out), ...otherWay(advice, options)],
+      ),
     ].join(''),
   );
   return Exit.DONE;

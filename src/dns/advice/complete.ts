@@ -9,9 +9,12 @@ import { nodeLocalHome } from './plan/node-local';
 import type { CorefileHome } from './plan/text-edit';
 import type { Delivery } from './platform';
 import { type Question, question } from './question';
-import { hasOwnCacheLines } from '../../model/corefile/own-cache-lines';
+import { kubernetesMinor } from './version';
+import type { Corefile } from '../../model/corefile/cst';
+import { hasOwnCacheLines, SHORTEST_TTL } from '../../model/corefile/own-cache-lines';
 import { blocksServing, directives } from '../../model/corefile/server-block';
 import { zoneOf } from '../../model/corefile/zone';
+import { hasPatchAnnotations } from '../../model/objects/hosts/cluster-dns-config';
 
 /** The platforms that generate the Corefile from values, and return to their default if these are missing. */
 const TAKES_VALUES: ReadonlySet<Delivery> = new Set([
@@ -23,17 +26,49 @@ const TAKES_VALUES: ReadonlySet<Delivery> = new Set([
   'kubespray-variable',
 ]);
 
+/** From this minor version, kubeadm's own Corefile disables the cache for the cluster domain. */
+const KUBEADM_DISABLES_SINCE = 32;
+
 /** Adds the Corefiles that stay as they are, so that `deliver()` renders all of them. */
 export function completed(situation: Situation, advice: Advice): Advice {
   const { platform, current, nodeLocal } = situation;
   const asked = question(situation);
   const keepsMain = current && holdsCorefile(asked);
   const keepsNodeLocal = nodeLocal && !(platform.id === 'gardener' && hasCopiedBlocks(asked.nodeLocalFile));
+  const keepsTtl = platform.delivery === 'dns-operator' && showsPatch(current, asked.file, asked.zones);
   return {
     ...advice,
+    negativeTtl: advice.negativeTtl ?? (keepsTtl ? SHORTEST_TTL : undefined),
     edit: advice.edit ?? (keepsMain ? unchanged(current, platform) : undefined),
     nodeLocalEdit: advice.nodeLocalEdit ?? (keepsNodeLocal ? unchanged(nodeLocal, nodeLocalHome(platform)) : undefined),
   };
+}
+
+/**
+ * Adds only the Corefiles that an earlier patch has changed. Their owner keeps rendering them, because a prune could
+ * delete them. It does not start to render the others, because a saved copy would undo every later edit.
+ */
+export function withEarlierPatches(situation: Situation, advice: Advice): Advice {
+  const { file, nodeLocalFile, zones } = question(situation);
+  const ownZones = mayDisableByDefault(situation) ? [] : zones;
+  const complete = completed(situation, advice);
+  return {
+    ...complete,
+    edit: showsPatch(situation.current, file, ownZones) ? complete.edit : advice.edit,
+    nodeLocalEdit: showsPatch(situation.nodeLocal, nodeLocalFile, zones)
+      ? complete.nodeLocalEdit
+      : advice.nodeLocalEdit,
+  };
+}
+
+/** Whether the platform itself may have written the same lines as a patch for the whole cluster. */
+function mayDisableByDefault({ platform, kubernetesVersion = '' }: Situation): boolean {
+  if (platform.bundle !== 'kubeadm') return platform.id === 'talos';
+  return (kubernetesMinor(kubernetesVersion) ?? Infinity) >= KUBEADM_DISABLES_SINCE;
+}
+
+function showsPatch(current: Current | undefined, file: Corefile | undefined, zones: readonly string[]): boolean {
+  return current !== undefined && (hasPatchAnnotations(current) || hasOwnCacheLines(file!, zones));
 }
 
 /** Whether an earlier patch is in the values of the platform, so that it is undone if they are left out. */
@@ -51,7 +86,7 @@ export function inexpressibleRefusals({ situation: { platform, current }, file }
 }
 
 /** An edit that leaves a Corefile as it is. */
-export function unchanged(current: Current, home: Omit<CorefileHome, 'what'>): ConfigMapEdit {
+function unchanged(current: Current, home: Omit<CorefileHome, 'what'>): ConfigMapEdit {
   const { name, namespace } = current.metadata ?? { name: home.configMap, namespace: home.namespace };
   return { current, name, namespace, text: current.corefile };
 }

@@ -297,7 +297,7 @@ const node: Platform[] = [
       fix: `begin with the Corefile in ${AUTO_PAGE}`,
     },
     live: 'the agent on each node watches the ConfigMap; how long it takes to load a change has not been measured',
-    apply: `refer to the ConfigMap in the NodeClass of the nodes, as described in ${AUTO_PAGE}`,
+    apply: `if the ConfigMap does not exist yet, first create it from the Corefile that you provided; refer to it in the NodeClass of the nodes, as described in ${AUTO_PAGE}`,
     source:
       'EKS user guide, Customize the CoreDNS Corefile on EKS Auto Mode nodes (its beginning; the steps were not read)',
   },

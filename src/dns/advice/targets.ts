@@ -7,6 +7,8 @@ export interface PatchedObject {
   readonly what: string;
   /** The current Corefile of NodeLocal DNSCache. It identifies the cluster even if patches name different platforms. */
   readonly nodeCache?: string;
+  /** If set, two patches do not conflict if they write the same. */
+  readonly content?: string;
 }
 
 function ofEdit({ namespace, name, current }: ConfigMapEdit, isNodeCache: boolean): PatchedObject {
@@ -16,7 +18,9 @@ function ofEdit({ namespace, name, current }: ConfigMapEdit, isNodeCache: boolea
   };
 }
 
-export function targets({ edit, nodeLocalEdit, serverBlock, negativeTtl, platform }: Advice): PatchedObject[] {
+/** @param isOwner whether the patch renders whole objects */
+export function targets(advice: Advice, isOwner = false): PatchedObject[] {
+  const { edit, nodeLocalEdit, serverBlock, negativeTtl, platform } = advice;
   return [
     ...(edit ? [ofEdit(edit, platform.id === NODE_LOCAL_PLATFORM)] : []),
     ...(nodeLocalEdit ? [ofEdit(nodeLocalEdit, true)] : []),
@@ -27,6 +31,7 @@ export function targets({ edit, nodeLocalEdit, serverBlock, negativeTtl, platfor
           ...serverBlock.zones.map((zone) => ({ what: `the zone ${zone} in ConfigMap coredns-custom` })),
         ]
       : []),
+    ...(serverBlock && isOwner ? [{ what: 'the whole ConfigMap coredns-custom', content: serverBlock.key }] : []),
     ...(negativeTtl === undefined ? [] : [{ what: 'the cache of the DNS operator' }]),
   ];
 }

@@ -1,5 +1,5 @@
 /* eslint-disable @typescript-eslint/no-require-imports -- an import would load these modules with the library */
-import type * as PatchedDns from './already-patched';
+import type * as DnsOwner from './ownership';
 import type * as DnsAdvice from '../advice/advise';
 import type * as DnsAnswer from '../advice/answer';
 import type * as CompleteDns from '../advice/complete';
@@ -11,7 +11,7 @@ import type * as DnsDelivery from '../advice/deliver';
 
 export const currentDns = (): typeof CurrentDns => require('../advice/current');
 export const completeDns = (): typeof CompleteDns => require('../advice/complete');
-export const patchedDns = (): typeof PatchedDns => require('./already-patched');
+export const dnsOwner = (): typeof DnsOwner => require('./ownership');
 export const dnsAdvice = (): typeof DnsAdvice => require('../advice/advise');
 export const dnsAnswer = (): typeof DnsAnswer => require('../advice/answer');
 export const dnsDelivery = (): typeof DnsDelivery => require('../advice/deliver');

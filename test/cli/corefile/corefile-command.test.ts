@@ -282,7 +282,10 @@ describe('corefile patch', () => {
   );
 
   test('prints the patched ConfigMap to stdout, and the explanation to stderr', async () => {
-    const { status, out, err } = await ran(`corefile patch ${known} --for redis.prod cm.yaml`, files);
+    const { status, out, err } = await ran(
+      `corefile patch ${known} --for redis.prod --format configmap cm.yaml`,
+      files,
+    );
     expect([status, parse(out).data]).toEqual([0, { 'Corefile': EDITED, 'x.db': 'zone\n' }]);
     expect(err.split('\n').map((line) => line.split(':')[0])).toEqual([
       'today',
@@ -302,8 +305,21 @@ describe('corefile patch', () => {
     ]);
   });
 
+  test.each([
+    ['kubeadm --kubernetes-version 1.31 Corefile', 'kubectl -n kube-system patch configmap coredns '],
+    ['k3s', 'kubectl -n kube-system patch configmap coredns-custom '],
+    ['openshift', 'kubectl patch dns.operator.openshift.io default '],
+  ])('prints no object that kubectl could apply by default, for --platform %s', async (platform, command) => {
+    const { status, out, err } = await ran(`corefile patch --for redis.prod --platform ${platform}`, files);
+    expect([status, JSON.parse(out).kind]).toEqual([0, undefined]);
+    expect(err).toContain(command);
+    expect(err).toContain('give them the Kustomize component of --format kustomize instead');
+  });
+
   test('reads a List from stdin', async () => {
-    expect(parse((await ran(`corefile patch ${known} --for redis.prod -`, files)).out).data.Corefile).toBe(EDITED);
+    expect(
+      parse((await ran(`corefile patch ${known} --for redis.prod --format configmap -`, files)).out).data.Corefile,
+    ).toBe(EDITED);
   });
 
   test.each<[string, (out: string) => string]>([
@@ -359,7 +375,7 @@ describe('corefile patch', () => {
   });
 
   test('changes nothing when it is run on its own output', async () => {
-    const first = (await ran(`corefile patch ${known} --for redis.prod cm.yaml`, files)).out;
+    const first = (await ran(`corefile patch ${known} --for redis.prod --format configmap cm.yaml`, files)).out;
     const second = await ran(`corefile patch ${known} --for redis.prod -`, { '-': first });
     expect([second.status, second.out]).toEqual([0, '']);
   });
@@ -382,9 +398,11 @@ describe('corefile patch', () => {
   test('writes the patch for NodeLocal DNSCache as a second document or a second file', async () => {
     const both = `corefile patch ${known} --for redis.prod --node-local-dns node --node-local-coredns-version 1.11.1`;
     expect(
-      (await ran(`${both} Corefile`, files)).out.split('---\n').map((document) => parse(document).metadata.name),
+      (await ran(`${both} --format configmap Corefile`, files)).out
+        .split('---\n')
+        .map((document) => parse(document).metadata.name),
     ).toEqual(['coredns', 'node-local-dns']);
-    const { status, out, err, written } = await ran(`${both} --format json-patch --out folder Corefile`, files);
+    const { status, out, err, written } = await ran(`${both} --out folder Corefile`, files);
     expect([status, out, Object.keys(written)]).toEqual([
       0,
       '',
@@ -481,7 +499,7 @@ describe('corefile patch', () => {
     [
       'a format of another platform',
       `${known} --for redis.prod --format kops Corefile`,
-      'unusable: --format: kubeadm does not accept the format kops; write one of configmap, json-patch',
+      'unusable: --format: kubeadm does not accept the format kops; write one of json-patch, kustomize, configmap',
     ],
     [
       'an unknown format',
@@ -495,7 +513,7 @@ describe('corefile patch', () => {
     ],
     [
       'an output directory in which it would overwrite its input',
-      `${known} --for redis.prod --out folder folder/coredns.yaml`,
+      `${known} --for redis.prod --format configmap --out folder folder/coredns.yaml`,
       'unusable: --out: folder/coredns.yaml is an input file and would be overwritten, but you need it to roll back; pass a different directory\n',
     ],
     [
@@ -607,13 +625,14 @@ describe('the kubectl command that corefile patch suggests', () => {
       'apply: replace FILE with the file that you saved this output to',
       'apply: kubectl -n kube-system patch configmap coredns --type json --patch-file FILE',
       expect.stringContaining('the patch fails without changing anything'),
+      expect.stringContaining('its next deployment undoes the patch'),
     ]);
-    expect((await steps(''))[1]).toContain('--field-manager cluster-dns -f FILE: ');
+    expect((await steps(''))[1]).toContain('--patch-file FILE');
   });
 
   test.each([
-    ['new', '-f new/coredns.yaml: '],
-    ['a$b', "-f 'a$b/coredns.yaml': "],
+    ['new', '--patch-file new/coredns.patch.json'],
+    ['a$b', "--patch-file 'a$b/coredns.patch.json'"],
   ])('names the file that was written to the directory %s', async (directory, argument) => {
     expect((await steps(`--out ${directory} `))[0]).toContain(argument);
   });

@@ -72,7 +72,7 @@ describe('the cdk8s-stateful executable', () => {
 
   test('writes files to the --out directory, and does not create it if the patch is refused', () => {
     expect(sh(`${PATCH} --out ${join(folder, 'out')} -`, CM)).toMatchObject({ status: 0, stdout: '' });
-    expect(readdirSync(join(folder, 'out'))).toEqual(['coredns.yaml']);
+    expect(readdirSync(join(folder, 'out'))).toEqual(['coredns.patch.json']);
     writeFileSync(join(folder, 'env'), kubeadm('cache {$TTL}'));
     expect(sh(`${PATCH} --out ${join(folder, 'refused')} ${join(folder, 'env')}`)).toMatchObject({
       status: 1,

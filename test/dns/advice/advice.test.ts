@@ -192,7 +192,7 @@ describe('the advice on changing the DNS cache of a cluster', () => {
     expect(costs('aks')).toContain(
       'these names are no longer handled by these plugins of the main server block: template',
     );
-    expect(costs('aks')).toContain('use server-side apply');
+    expect(costs('aks')).toContain('answers for all Services');
     expect(costs('aks', { current: undefined })).toContain('was not checked');
     expect(costs('helm', { current: text(`# mine\n${DEFAULTS.helm}`) })).toContain(
       'cannot hold these comments: # mine',

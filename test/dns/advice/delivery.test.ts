@@ -4,13 +4,13 @@ import { adviceFor, DEFAULTS, NODE_LOCAL, text, ZONE } from './situations';
 import { Current } from '../../../src/dns/advice/current';
 import { ALL_FORMATS, deliver, deliverAll, Format, formatsOf } from '../../../src/dns/advice/deliver';
 import { configMap } from '../../../src/dns/advice/delivery/config-map';
-import { corednsCustom, fieldManager, serverBlockText } from '../../../src/dns/advice/delivery/coredns-custom';
+import { corednsCustom, corednsCustomPatch, serverBlockText } from '../../../src/dns/advice/delivery/coredns-custom';
 import { corefile } from '../../../src/dns/advice/delivery/corefile';
-import { dnsOperator } from '../../../src/dns/advice/delivery/dns-operator';
+import { dnsOperator, dnsOperatorPatch } from '../../../src/dns/advice/delivery/dns-operator';
 import { eksConfigurationValues } from '../../../src/dns/advice/delivery/eks';
 import { kept } from '../../../src/dns/advice/delivery/gitops';
 import { helmChartConfig, helmValuesFile } from '../../../src/dns/advice/delivery/helm';
-import { jsonPatch } from '../../../src/dns/advice/delivery/json-patch';
+import { corefileInComponent, jsonPatch } from '../../../src/dns/advice/delivery/json-patch';
 import { kops } from '../../../src/dns/advice/delivery/kops';
 import { kubespray } from '../../../src/dns/advice/delivery/kubespray';
 import { kustomize } from '../../../src/dns/advice/delivery/kustomize';
@@ -50,18 +50,19 @@ describe('the output files of a DNS change', () => {
     expect(how('kubeadm')).toEqual(['the value of the key Corefile in ConfigMap kube-system/coredns']);
   });
 
-  test('come in exactly fourteen formats, such as configmap, json-patch and helm-values', () => {
+  test('come in exactly fifteen formats, such as configmap, json-patch and helm-values', () => {
     expect(ALL_FORMATS).toEqual([
-      'configmap',
       'json-patch',
       'kustomize',
+      'configmap',
       'strategic-merge',
       'corefile',
+      'merge-patch',
       'coredns-custom',
       'server-block',
       'eks-configuration-values',
-      'helm-chart-config',
       'helm-values',
+      'helm-chart-config',
       'kops',
       'k0s',
       'kubespray',
@@ -109,7 +110,10 @@ describe('the output files of a DNS change', () => {
     expect(files('kubeadm', 'configmap')).toEqual(['coredns.yaml', 'node-local-dns.yaml']);
     expect(files('kubeadm', 'json-patch')).toEqual(['coredns.patch.json', 'node-local-dns.patch.json']);
     expect(files('kubeadm', 'kustomize')).toEqual(['kustomization.yaml']);
-    expect(files('eks', 'eks-configuration-values')).toEqual(['eks-configuration-values.json', 'node-local-dns.yaml']);
+    expect(files('eks', 'eks-configuration-values')).toEqual([
+      'eks-configuration-values.json',
+      'node-local-dns.patch.json',
+    ]);
     expect(files('kops', 'kops')).toEqual(['kops-kube-dns.yaml']);
     expect(files('aks', 'coredns-custom')).toEqual(['coredns-custom.yaml', 'node-local-dns.yaml']);
     expect(files('gke-kube-dns', 'configmap')).toEqual([]);
@@ -175,6 +179,7 @@ describe('the ConfigMap output format', () => {
         labels: { 'k8s-app': 'kube-dns' },
         annotations: {
           'a.test/b': 'c',
+          'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
           'argocd.argoproj.io/sync-options': 'ServerSideApply=true,Prune=false,Delete=false',
           'kustomize.toolkit.fluxcd.io/prune': 'disabled',
           'kustomize.toolkit.fluxcd.io/ssa': 'merge',
@@ -186,11 +191,10 @@ describe('the ConfigMap output format', () => {
     });
   });
 
-  test('warns against kubectl replace when only the Corefile was given, without its ConfigMap', () => {
-    expect(configMap(edit).how('new.yaml')).toHaveLength(1);
-    expect(configMap({ ...edit, current: { ...current, metadata: undefined } }).how('new.yaml')[1]).toContain(
-      '`kubectl replace` would delete them',
-    );
+  test('comes without a command, because an apply can remove what others have written', () => {
+    expect(configMap(edit).how('new.yaml')).toEqual([
+      'new.yaml holds the whole ConfigMap, so add it only to the manifests of its single owner: applying it can remove what others have written, which the default format does not',
+    ]);
   });
 });
 
@@ -207,11 +211,13 @@ describe('the coredns-custom output format', () => {
     expect(metadata.annotations['kustomize.toolkit.fluxcd.io/prune']).toBe('disabled');
   });
 
-  test('is applied with its own field manager, which is named after the key', () => {
-    expect(corednsCustom(BLOCK, 'kube-system').how('coredns-custom.yaml')[0]).toBe(
-      'kubectl apply --server-side --field-manager redis.prod -f coredns-custom.yaml: you take ownership of only the key redis.prod.server',
+  test('is by default a merge patch with only that key, whose command creates a missing ConfigMap', () => {
+    const { text: patch, how } = corednsCustomPatch(BLOCK, 'kube-system');
+    expect(JSON.parse(patch)).toEqual({ data: { 'redis.prod.server': BLOCK.text } });
+    expect(how('patch.json')[0]).toBe(
+      'kubectl -n kube-system get configmap coredns-custom -o name || kubectl -n kube-system create configmap coredns-custom && ' +
+        'kubectl -n kube-system patch configmap coredns-custom --type merge --field-manager cdk8s-stateful --patch-file patch.json',
     );
-    expect(fieldManager(`${'a'.repeat(200)}.server`)).toBe('a'.repeat(128));
   });
 
   test('can also be written as a plain file that contains only the server block', () =>
@@ -219,10 +225,13 @@ describe('the coredns-custom output format', () => {
 });
 
 describe('the output format for the OpenShift DNS operator', () => {
-  test('is applied with the field manager cluster-dns instead of the default one', () =>
-    expect(dnsOperator(1).how('dns-operator.yaml')[0]).toMatch(
-      /^kubectl apply --server-side --field-manager cluster-dns -f dns-operator\.yaml:/,
-    ));
+  test('is by default a merge patch of one field', () => {
+    const { text: patch, how } = dnsOperatorPatch(1);
+    expect([JSON.parse(patch), how('patch.json')[0]]).toEqual([
+      { spec: { cache: { negativeTTL: '1s' } } },
+      'kubectl patch dns.operator.openshift.io default --type merge --field-manager cdk8s-stateful --patch-file patch.json',
+    ]);
+  });
 
   test('sets only spec.cache.negativeTTL on the cluster-scoped DNS resource', () => {
     const { apiVersion, kind, metadata, spec } = parse(dnsOperator(1).text);
@@ -256,6 +265,7 @@ describe('the configuration values for the EKS add-on', () => {
 describe('the GitOps annotations of a DNS object', () => {
   test('stop Argo CD, Flux and Helm from deleting or replacing the object', () => {
     expect(kept()).toEqual({
+      'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
       'argocd.argoproj.io/sync-options': 'ServerSideApply=true,Prune=false,Delete=false',
       'kustomize.toolkit.fluxcd.io/prune': 'disabled',
       'kustomize.toolkit.fluxcd.io/ssa': 'merge',
@@ -386,12 +396,12 @@ describe('the Kustomize output format', () => {
       namespace: 'kube-system',
       text: 'new',
     });
-    const { kind, patches } = parse(kustomize([edit('coredns'), edit('node-local-dns')]).text);
+    const { kind, patches } = parse(kustomize([edit('coredns'), edit('node-local-dns')].map(corefileInComponent)).text);
     expect([kind, patches.map(({ target }: any) => target)]).toEqual([
       'Component',
       [
-        { version: 'v1', kind: 'ConfigMap', name: 'coredns', namespace: 'kube-system' },
-        { version: 'v1', kind: 'ConfigMap', name: 'node-local-dns', namespace: 'kube-system' },
+        { version: 'v1', kind: 'ConfigMap', name: 'coredns' },
+        { version: 'v1', kind: 'ConfigMap', name: 'node-local-dns' },
       ],
     ]);
     expect(JSON.parse(patches[1].patch).map(({ op }: any) => op)).toEqual(['test', 'replace']);

@@ -278,6 +278,9 @@ describe('the DNS advice', () => {
       'the zone redis.prod.svc.cluster.local in ConfigMap coredns-custom',
     ]);
     expect(targets(adviceFor('openshift'))).toEqual([{ what: 'the cache of the DNS operator' }]);
+    expect(targets(adviceFor('aks'), true)).toEqual([
+      { what: 'the whole ConfigMap coredns-custom', content: 'cdk8s-stateful.server' },
+    ]);
     expect(targets(adviceFor('talos'))).toEqual([]);
   });
 });

@@ -62,7 +62,11 @@ describe('namespace-explicit', () => {
     [
       'a CoreDnsPatch',
       (_, scope) =>
-        new CoreDnsPatch(new Chart(scope.node.root, 'dns'), 'coredns', { platform: DnsPlatform.aks(), key: 'shop' }),
+        new CoreDnsPatch(new Chart(scope.node.root, 'dns'), 'coredns', {
+          platform: DnsPlatform.aks(),
+          key: 'shop',
+          ownsConfiguration: true,
+        }),
     ],
   ])("is an error when a chart has no namespace and only %s uses a pod's FQDN", (_, use) => {
     const { chart: scope, workload } = db({}, withoutNamespace());

@@ -151,7 +151,14 @@ describe('dns-zone-missed', () => {
   function afterPatch(patch: JsonPatch, props?: Partial<CoreDnsPatchProps>): string[] {
     const { app, workload, found } = declare({});
     workload.statefulSet.addJsonPatch(patch);
-    if (props) new CoreDnsPatch(new Chart(app, 'dns'), 'patch', { platform: DnsPlatform.k3s(), key: 'shop', ...props });
+    if (props) {
+      new CoreDnsPatch(new Chart(app, 'dns'), 'patch', {
+        platform: DnsPlatform.k3s(),
+        key: 'shop',
+        ownsConfiguration: true,
+        ...props,
+      });
+    }
     return found('dns-zone-missed').map(({ severity, path, fix }) => `${severity} ${path}: ${fix.split(' to ')[0]}`);
   }
   const moved = JsonPatch.replace('/metadata/namespace', 'staging');

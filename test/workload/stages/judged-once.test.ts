@@ -277,7 +277,11 @@ describe('changes that are made during a synth, after the workloads were validat
     const current = CurrentCorefile.fromText(
       '.:53 {\n    errors\n    kubernetes cluster.local in-addr.arpa ip6.arpa\n    forward . /etc/resolv.conf\n    cache 30\n}\n',
     );
-    new CoreDnsPatch(chart, 'dns', { platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.29' }), current });
+    new CoreDnsPatch(chart, 'dns', {
+      platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.29' }),
+      current,
+      ownsConfiguration: true,
+    });
     warnings();
     app.synth();
     expect(stderr.length).toBeGreaterThan(0);

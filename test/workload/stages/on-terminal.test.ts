@@ -17,7 +17,7 @@ const program = compiled(`
   new StatefulWorkload(chart, 'db', { replicas: 2, members: Members.quorum() }).addContainer({ image: 'example.com/db:1.0' });
   if (has('dns')) new CoreDnsPatch(chart, 'dns', { platform: DnsPlatform.kubeadm() });
   if (has('files')) {
-    const props = { platform: DnsPlatform.kubeadm(), current: CurrentCorefile.fromText(COREFILE) };
+    const props = { platform: DnsPlatform.kubeadm(), current: CurrentCorefile.fromText(COREFILE), ownsConfiguration: true };
     new CoreDnsPatch(chart, 'first', props);
     new CoreDnsPatch(chart, 'second', props).writeFiles(app.outdir + '-dns');
   }

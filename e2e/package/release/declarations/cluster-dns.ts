@@ -32,7 +32,7 @@ export function dnsDeclarations({ CoreDnsPatch, CurrentCorefile, DnsPlatform }: 
   };
   return Object.entries(patches).map(([name, props]) =>
     declaration(`a patch of CoreDNS for ${name}`, (chart) => {
-      new CoreDnsPatch(chart, 'coredns', { ...props, services: ['db.prod'] });
+      new CoreDnsPatch(chart, 'coredns', { ...props, services: ['db.prod'], ownsConfiguration: true });
     }),
   );
 }

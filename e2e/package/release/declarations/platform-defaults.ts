@@ -74,6 +74,7 @@ function workloadDeclarations(lib: Library): Declaration[] {
       new CoreDnsPatch(new Chart(chart.node.root, 'cluster-dns'), 'coredns', {
         platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.31' }),
         current: CurrentCorefile.fromText('.:53 {\n    kubernetes cluster.local\n    cache 30\n}\n'),
+        ownsConfiguration: true,
       });
     }),
   ];

@@ -7,6 +7,7 @@ import { BACKUPS, DELETES_CLAIMS, Declare, NOTHING, corefilePatch, postgres } fr
 import type { Trial } from './trial';
 import type { Postgres } from '../../../../src';
 import { WAITING_CLASS } from '../apps';
+import { giveUpCommands } from '../dns-owners/give-up';
 
 const PAGE = '../reference/helm.md';
 
@@ -45,7 +46,7 @@ const CASES: ReadonlyArray<Omit<Mishap, 'under'>> = [
     act: async (trial, { id, removed }) => {
       await trial.install();
       await trial.replaceObject();
-      if (id === 'corefile') await trial.helm.runPage('cluster-dns.md', 'keep-corefile');
+      if (id === 'corefile') await trial.helm.shell.succeed(giveUpCommands('Helm', 'configmap/coredns'));
       else await trial.helm.runPage(PAGE, 'keep-claim');
       await trial.deploy(removed);
     },
@@ -109,7 +110,7 @@ const CASES: ReadonlyArray<Omit<Mishap, 'under'>> = [
       await trial.setting.plane.apply(patch, { fieldManager: 'cluster-dns', force: true });
       await trial.remember();
       trial.helm.flags = [];
-      await trial.deploy(corefilePatch((await trial.live())[0]));
+      await trial.deploy(corefilePatch((await trial.live())[0], {}));
     },
   },
   {

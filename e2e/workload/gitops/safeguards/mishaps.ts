@@ -1,8 +1,9 @@
 // What goes wrong in a deployment. Each mishap is run against each safeguard that it can affect.
 import { deepStrictEqual, doesNotMatch, ok } from 'assert';
-import { NOTHING, SAFEGUARDS, Safeguard, SafeguardId, corefilePatch } from './safeguards';
+import { NOTHING, PREVIEW, SAFEGUARDS, Safeguard, SafeguardId, corefilePatch, protectedNamespace } from './safeguards';
 import type { Trial } from './trial';
 import type { AppliedBy } from '../../../../src/check/engine/settings/applied-by';
+import { waitFor } from '../../../harness/process/wait';
 import { releasedLibrary } from '../../../package/release/released-sources';
 
 export interface Mishap {
@@ -69,6 +70,36 @@ export const MISHAPS: readonly Mishap[] = [
       await trial.install();
       await trial.untilUnchanged(() => trial.pipeline.deleteApp());
       await trial.expectAppDeleted();
+    },
+  },
+  {
+    id: 'installed-again',
+    what: 'The app is deleted, and installed again',
+    affects: ['namespace'],
+    under: EVERY_TOOL,
+    act: async (trial, { declared }) => {
+      await trial.install();
+      const volumes = async () => (await trial.live()).map(({ spec }) => spec.volumeName);
+      const before = await volumes();
+      await trial.untilUnchanged(() => trial.pipeline.deleteApp());
+      await trial.expectAppDeleted();
+      if ((await trial.fate()) !== 'kept') return;
+      await trial.deploy(declared);
+      await trial.whenReady(protectedNamespace(trial.name));
+      deepStrictEqual(await volumes(), before);
+    },
+  },
+  {
+    id: 'preview',
+    what: 'It is turned into a preview, and the app is deleted',
+    affects: ['namespace'],
+    under: EVERY_TOOL,
+    exception: 'guides/volumes.md#remove-an-app',
+    act: async (trial) => {
+      await trial.install();
+      await trial.deploy(PREVIEW);
+      await trial.pipeline.deleteApp();
+      await waitFor('the end of the preview', 120, async () => (await trial.live()).length === 0, 500);
     },
   },
   {

@@ -58,6 +58,11 @@ export class GitOpsPipeline implements Pipeline {
     return this.app!.sync();
   }
 
+  /** Waits until the tool calls the app synced. */
+  public whenSettled(): Promise<void> {
+    return this.app!.whenSettled();
+  }
+
   public rollBack(): Promise<void> {
     return this.deploy(this.deployed!);
   }

@@ -2,12 +2,13 @@
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { ApiObject, Chart, Size } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
 import * as checkout from '../../../../src';
 import type { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import type { Library } from '../../../package/release/released-sources';
 import { LEAP_DAY } from '../../../scenarios/support/leap-day';
 
-export type SafeguardId = 'protected' | 'grown' | 'restored' | 'backup' | 'corefile' | 'custom';
+export type SafeguardId = 'namespace' | 'protected' | 'grown' | 'restored' | 'backup' | 'corefile' | 'custom';
 export type Declare = (chart: Chart, library: Library) => unknown;
 
 export interface Safeguard {
@@ -27,6 +28,7 @@ const COREFILE = readFileSync(
 );
 const ACKNOWLEDGED = { 'server-backup-untested': 'no pod runs', 'pvc-when-deleted-delete': 'this is the worst case' };
 const SERVICES = ['db.prod'];
+const OWNER = { ownsConfiguration: true };
 
 export const NOTHING: Declare = () => undefined;
 
@@ -54,8 +56,8 @@ export function protectedNamespace(namespace: string): string {
   return `${namespace}-data`;
 }
 
-/** The worst case: deleting either the StatefulSet or its Namespace deletes the data. */
-function protectedServer(chart: Chart, library: Library): void {
+/** Declares the Namespace for the data in a chart of its own, and returns a chart for that namespace. */
+function withOwnNamespace(chart: Chart): Chart {
   const namespace = protectedNamespace(chart.namespace!);
   const app = chart.node.root;
   new ApiObject(new Chart(app, 'namespaces'), 'data', {
@@ -63,19 +65,40 @@ function protectedServer(chart: Chart, library: Library): void {
     kind: 'Namespace',
     metadata: { name: namespace },
   });
+  return new Chart(app, 'server', { namespace });
+}
+
+/** A server with default settings and a backup PVC, whose pods also mount a PVC of the app. */
+function serverInOwnNamespace(ofApp: Chart, library: Library): void {
+  const chart = withOwnNamespace(ofApp);
+  const shared = new kplus.PersistentVolumeClaim(chart, 'Shared', {
+    metadata: { name: 'shared' },
+    accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_MANY],
+    storage: Size.gibibytes(1),
+  });
+  const volume = kplus.Volume.fromPersistentVolumeClaim(chart, 'SharedVolume', shared, { name: 'shared' });
+  postgres(chart, library, { backup: BACKUPS }).container.mount('/shared', volume, { readOnly: true });
+}
+
+/** As the guide declares it. */
+export const PREVIEW: Declare = (chart, library) => DELETES_CLAIMS(withOwnNamespace(chart), library);
+
+/** The worst case: deleting either the StatefulSet or its Namespace deletes the data. */
+function protectedServer(chart: Chart, library: Library): void {
   // Releases up to 0.12.0 have only the deprecated prop.
   const protection = library.Postgres === checkout.Postgres ? { preventDeletion: true } : { deletionProtection: true };
   const workload = { ...protection, claimRetention: { whenDeleted: library.ClaimRetention.DELETE } };
-  postgres(new Chart(app, 'server', { namespace }), library, { workload });
+  postgres(withOwnNamespace(chart), library, { workload });
 }
 
 /** @param fetched the ConfigMap that the user has saved */
-export function corefilePatch(fetched: KubernetesObject): Declare {
+export function corefilePatch(fetched: KubernetesObject, props: object = OWNER): Declare {
   return (chart, { CoreDnsPatch, CurrentCorefile, DnsPlatform }) =>
     new CoreDnsPatch(chart, 'coredns', {
       platform: DnsPlatform.kubeadm({ kubernetesVersion: '1.31' }),
       current: CurrentCorefile.fromConfigMap(JSON.stringify(fetched)),
       services: SERVICES,
+      ...props,
     });
 }
 
@@ -111,6 +134,16 @@ export const BACKUPS = { schedule: LEAP_DAY, storage: Size.gibibytes(40) };
 const COREDNS = configMap('coredns', { Corefile: COREFILE });
 
 export const SAFEGUARDS: readonly Safeguard[] = [
+  {
+    id: 'namespace',
+    title: 'Namespace and mounted PVC',
+    declared: serverInOwnNamespace,
+    removed: NOTHING,
+    paths: (ofApp) => {
+      const namespace = protectedNamespace(ofApp);
+      return [...claims(namespace, 'data-db-0', 'data-db-1', 'db-backup', 'shared'), `/api/v1/namespaces/${namespace}`];
+    },
+  },
   PROTECTED,
   GROWN,
   {
@@ -140,7 +173,7 @@ export const SAFEGUARDS: readonly Safeguard[] = [
     id: 'custom',
     title: 'ConfigMap `coredns-custom`',
     declared: (chart, { CoreDnsPatch, DnsPlatform }) =>
-      new CoreDnsPatch(chart, 'coredns', { platform: DnsPlatform.k3s(), services: SERVICES, key: 'shop' }),
+      new CoreDnsPatch(chart, 'coredns', { platform: DnsPlatform.k3s(), services: SERVICES, key: 'shop', ...OWNER }),
     removed: NOTHING,
     paths: () => ['/api/v1/namespaces/kube-system/configmaps/coredns-custom'],
     ofCluster: configMap('coredns-custom', { 'corp.server': 'corp.example:53 {\n  whoami\n}\n' }),

@@ -116,6 +116,11 @@ export class Trial {
     }
   }
 
+  public async whenReady(inNamespace: string): Promise<void> {
+    const set = `/apis/apps/v1/namespaces/${inNamespace}/statefulsets/db`;
+    await waitFor(`the pods of ${set}`, LIMIT, async () => (await this.find(set))?.status?.readyReplicas === 2, 500);
+  }
+
   public async whenExpanded(): Promise<void> {
     const isExpanded = ({ spec, status }: KubernetesObject) =>
       status.capacity.storage === spec.resources.requests.storage;
@@ -193,7 +198,9 @@ export class Trial {
 
   /** The names of the app's objects, including its admission policy and binding. */
   private async state(): Promise<string> {
-    const inNamespace = this.safeguard.id === 'protected' ? protectedNamespace(this.name) : this.name;
+    const inNamespace = ['protected', 'namespace'].includes(this.safeguard.id)
+      ? protectedNamespace(this.name)
+      : this.name;
     const ownPolicy = `fieldSelector=metadata.name%3Ddb.${inNamespace}.deletion-protection`;
     const lists = [
       ...['services', 'configmaps', 'persistentvolumeclaims'].map(

@@ -1,10 +1,10 @@
 import { kept } from './gitops';
-import { KubernetesObject, Rendered } from './rendered';
+import { forOwnerOnly, KubernetesObject, Rendered } from './rendered';
 import { ConfigMapEdit } from '../advice';
 import { yamlText } from '../yaml-text';
 
 /** The whole ConfigMap: the new Corefile, and every other key as it was fetched. */
-export function configMapObject({ current, name, namespace, text }: ConfigMapEdit): KubernetesObject {
+function configMapObject({ current, name, namespace, text }: ConfigMapEdit): KubernetesObject {
   const { labels, annotations } = current.metadata ?? {};
   return {
     apiVersion: 'v1',
@@ -17,18 +17,10 @@ export function configMapObject({ current, name, namespace, text }: ConfigMapEdi
 
 export function configMap(edit: ConfigMapEdit): Rendered {
   const object = configMapObject(edit);
-  const partial = edit.current.metadata
-    ? []
-    : [
-        'the Corefile was provided without its ConfigMap: `kubectl apply` keeps the other keys, but `kubectl replace` would delete them',
-      ];
   return {
     fileName: `${edit.name}.yaml`,
     text: yamlText(object),
     object,
-    how: (path) => [
-      `kubectl apply --server-side --force-conflicts --field-manager cluster-dns -f ${path}: this takes over the Corefile from its current field manager`,
-      ...partial,
-    ],
+    how: (path) => [forOwnerOnly('ConfigMap', path)],
   };
 }

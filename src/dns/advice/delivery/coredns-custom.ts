@@ -1,38 +1,36 @@
 import { kept } from './gitops';
-import { Rendered } from './rendered';
+import { MERGE_OPTIONS, mergePatchText } from './merge-patch';
+import { forOwnerOnly, ObjectPatch, Rendered } from './rendered';
 import type { CustomKey } from '../advice';
 import { yamlText } from '../yaml-text';
 
 const NAME = 'coredns-custom';
+const TYPE = { apiVersion: 'v1', kind: 'ConfigMap' };
 
-/** Field managers have at most 128 characters: metav1/validation ValidateFieldManager. */
-const LONGEST = 128;
-
-/**
- * A separate field manager for each key. Users who share a field manager delete each other's keys, and kubectl, Argo CD
- * and Flux each use one name for everyone by default.
- */
-export function fieldManager(key: string): string {
-  return key.replace(/\.server$/, '').slice(0, LONGEST);
+/** Renders the server block as the only key of the ConfigMap coredns-custom, which the platform's Corefile imports. */
+export function corednsCustom({ key, text }: CustomKey, namespace: string): Rendered {
+  const object = { ...TYPE, metadata: { name: NAME, namespace, annotations: kept() }, data: { [key]: text } };
+  return { fileName: `${NAME}.yaml`, text: yamlText(object), object, how: (path) => [forOwnerOnly(TYPE.kind, path)] };
 }
 
-/** Renders the server block as a key of the ConfigMap coredns-custom, which the platform's Corefile imports. */
-export function corednsCustom({ key, text, isShared }: CustomKey, namespace: string): Rendered {
-  const object = {
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: { name: NAME, namespace, annotations: kept() },
-    data: { [key]: text },
-  };
+/** Renders a patch that sets only our key. Not every platform creates the ConfigMap, so the command does. */
+export function corednsCustomPatch({ key, text }: CustomKey, namespace: string): Rendered {
+  const kubectl = `kubectl -n ${namespace}`;
+  const createIfMissing = `${kubectl} get configmap ${NAME} -o name || ${kubectl} create configmap ${NAME}`;
   return {
-    fileName: `${NAME}.yaml`,
-    text: yamlText(object),
-    object,
+    fileName: `${NAME}.patch.json`,
+    text: mergePatchText({ data: { [key]: text } }),
     how: (path) => [
-      `kubectl apply --server-side --field-manager ${fieldManager(key)} -f ${path}: you take ownership of only the key ${key}`,
-      `use ${isShared ? 'this' : 'your own'} field manager, and the same one each time: with kubectl's default field manager, the next person who applies a key deletes yours`,
-      'Argo CD and Flux apply everything with one field manager, so let a single app manage all keys',
+      `${createIfMissing} && ${kubectl} patch configmap ${NAME} ${MERGE_OPTIONS} ${path}`,
+      `this creates the ConfigMap if it is missing, and sets only the key ${key}`,
     ],
+  };
+}
+
+export function corednsCustomInComponent({ key, text }: CustomKey): ObjectPatch {
+  return {
+    target: { version: 'v1', kind: TYPE.kind, name: NAME },
+    patch: yamlText({ ...TYPE, metadata: { name: NAME }, data: { [key]: text } }),
   };
 }
 

@@ -1,22 +1,38 @@
+// Sets `negativeTTL`, from which OpenShift's DNS operator renders the `denial` option in every server block.
 import { kept } from './gitops';
-import { Rendered } from './rendered';
+import { MERGE_OPTIONS, mergePatchText } from './merge-patch';
+import { forOwnerOnly, ObjectPatch, Rendered } from './rendered';
 import { yamlText } from '../yaml-text';
 
-/** Sets `negativeTTL`, from which OpenShift's DNS operator renders the `denial` option in every server block. */
+const GROUP = 'operator.openshift.io';
+const TYPE = { apiVersion: `${GROUP}/v1`, kind: 'DNS' };
+const NAME = 'default';
+
+function specWith(seconds: number): object {
+  return { cache: { negativeTTL: `${seconds}s` } };
+}
+
 export function dnsOperator(seconds: number): Rendered {
-  const fileName = 'dns-operator.yaml';
-  const object = {
-    apiVersion: 'operator.openshift.io/v1',
-    kind: 'DNS',
-    metadata: { name: 'default', annotations: kept() },
-    spec: { cache: { negativeTTL: `${seconds}s` } },
-  };
+  const object = { ...TYPE, metadata: { name: NAME, annotations: kept() }, spec: specWith(seconds) };
   return {
-    fileName,
+    fileName: 'dns-operator.yaml',
     text: yamlText(object),
     object,
-    how: (path) => [
-      `kubectl apply --server-side --field-manager cluster-dns -f ${path}: you take ownership of only this field`,
-    ],
+    how: (path) => [forOwnerOnly('object of the DNS operator', path)],
+  };
+}
+
+export function dnsOperatorPatch(seconds: number): Rendered {
+  return {
+    fileName: 'dns-operator.patch.json',
+    text: mergePatchText({ spec: specWith(seconds) }),
+    how: (path) => [`kubectl patch dns.${GROUP} ${NAME} ${MERGE_OPTIONS} ${path}`, 'this sets only that field'],
+  };
+}
+
+export function dnsOperatorInComponent(seconds: number): ObjectPatch {
+  return {
+    target: { group: GROUP, version: 'v1', kind: TYPE.kind, name: NAME },
+    patch: yamlText({ ...TYPE, metadata: { name: NAME }, spec: specWith(seconds) }),
   };
 }

@@ -8,8 +8,9 @@ export function eksConfigurationValues({ text }: ConfigMapEdit): Rendered {
     fileName,
     text: `${JSON.stringify({ corefile: text })}\n`,
     how: (path) => [
+      'the update replaces all configuration values of the add-on, so each time, first save them and merge all but corefile into this file:',
+      'aws eks describe-addon --cluster-name CLUSTER --addon-name coredns --query addon.configurationValues --output text',
       `aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://${path}`,
-      'this replaces all configuration values of the add-on: if it has others, merge them in first',
     ],
   };
 }

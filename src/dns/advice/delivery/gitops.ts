@@ -1,17 +1,17 @@
+import { OUTLIVES_APP } from '../../../model/identity/labels';
 import { SYNC_OPTIONS, withSyncOptions } from '../../../model/identity/sync-options';
+import { neverPrunedValue } from '../../../model/objects/storage/keep-annotations';
 
-/** Merged with the object's existing sync options. See "Sync Options" in the Argo CD documentation. */
-const ARGO_OPTIONS = ['ServerSideApply=true', 'Prune=false', 'Delete=false'];
 /** See "How to patch CoreDNS and other pre-installed addons" in the Flux FAQ. */
-const FLUX = { 'kustomize.toolkit.fluxcd.io/prune': 'disabled', 'kustomize.toolkit.fluxcd.io/ssa': 'merge' };
-/** Helm then leaves the object in place when it leaves the chart, and when the release is uninstalled. */
-const HELM = { 'helm.sh/resource-policy': 'keep' };
+const MERGED_BY_FLUX = { 'kustomize.toolkit.fluxcd.io/ssa': 'merge' };
 
 /**
- * Adds annotations that keep Argo CD, Flux and Helm from deleting a shared object. Without them, pruning the app would break
- * the cluster's DNS.
+ * Adds the annotations by which Argo CD, Flux and Helm take over an object that the cluster already has, and never delete
+ * it. Without them, pruning the app would break the cluster's DNS.
  */
 export function kept(annotations: Readonly<Record<string, string>> = {}): Record<string, string> {
-  const options = withSyncOptions(annotations[SYNC_OPTIONS] ?? '', ARGO_OPTIONS);
-  return { ...annotations, [SYNC_OPTIONS]: options, ...FLUX, ...HELM };
+  const serverSide = withSyncOptions(annotations[SYNC_OPTIONS] ?? '', ['ServerSideApply=true']);
+  const own: Record<string, string> = { ...annotations, [SYNC_OPTIONS]: serverSide, ...MERGED_BY_FLUX };
+  const keeping = Object.keys(OUTLIVES_APP).map((key) => [key, neverPrunedValue(key, own[key])]);
+  return { ...own, ...Object.fromEntries(keeping) };
 }

@@ -1,20 +1,27 @@
-import { operations } from './json-patch';
-import { Rendered } from './rendered';
-import { ConfigMapEdit } from '../advice';
+import { ObjectPatch, Rendered } from './rendered';
 import { yamlText } from '../yaml-text';
 
-/** A Kustomize component with a JSON patch for each ConfigMap. A patch fails if its Corefile has changed. */
-export function kustomize(edits: readonly ConfigMapEdit[]): Rendered {
-  const patches = edits.map((edit) => ({
-    target: { version: 'v1', kind: 'ConfigMap', name: edit.name, namespace: edit.namespace },
-    patch: `${JSON.stringify(operations(edit), undefined, 2)}\n`,
-  }));
+const USE =
+  'add the directory to `components` of the kustomization that holds the object: Kustomize patches only what it builds, not what is in the cluster';
+const SAME_COREFILE =
+  'provide the Corefile of that kustomization, and not the one in the cluster, because the build fails if they differ';
+
+/**
+ * A Kustomize component with a patch for each object. The targets have no namespace, because a kustomization sets its
+ * own only after its components.
+ */
+export function kustomize(changes: readonly ObjectPatch[]): Rendered {
+  const patches = changes.map(({ target, patch }) => ({ target, patch }));
+  // With two objects, each may be in another kustomization.
+  const guard = changes.length === 1 && { replacements: [failureIfMissing(changes[0])] };
   return {
     fileName: 'kustomization.yaml',
-    text: yamlText({ apiVersion: 'kustomize.config.k8s.io/v1alpha1', kind: 'Component', patches }),
-    how: () => [
-      'add its directory to `components` in a kustomization that has the ConfigMap in its resources: Kustomize patches only what it builds, not what is in the cluster',
-      'the build fails if the Corefile in the resources differs from the one that you provided',
-    ],
+    text: yamlText({ apiVersion: 'kustomize.config.k8s.io/v1alpha1', kind: 'Component', patches, ...guard }),
+    how: () => (changes.some(({ testsCorefile }) => testsCorefile) ? [USE, SAME_COREFILE] : [USE]),
   };
+}
+
+/** Kustomize ignores a patch that matches nothing, but not a replacement. This one copies the object's name onto itself. */
+function failureIfMissing({ target }: ObjectPatch): object {
+  return { source: target, targets: [{ select: target, fieldPaths: ['metadata.name'] }] };
 }

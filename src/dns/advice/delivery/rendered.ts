@@ -8,6 +8,23 @@ export interface Rendered {
   readonly how: (path: string) => readonly string[];
 }
 
+/** The step for a whole object. It has no command, because every kind of apply can remove what others have written. */
+export function forOwnerOnly(kind: string, path: string): string {
+  return (
+    `${path} holds the whole ${kind}, so add it only to the manifests of its single owner: ` +
+    'applying it can remove what others have written, which the default format does not'
+  );
+}
+
+/** A change to one object, for the owner's kustomization. */
+export interface ObjectPatch {
+  readonly target: { readonly group?: string; readonly version: string; readonly kind: string; readonly name: string };
+  /** A JSON patch or a strategic merge patch. */
+  readonly patch: string;
+  /** Whether the patch fails for another Corefile than the one that was read. */
+  readonly testsCorefile?: boolean;
+}
+
 export interface KubernetesObject {
   readonly apiVersion: string;
   readonly kind: string;

@@ -20,10 +20,6 @@ const UNCHECKED =
 const OVERRIDES = 'the *.override keys of coredns-custom no longer apply to these names';
 const ONE_KEY =
   'CoreDNS does not start if two keys have a server block for the same zone: list each Service in only one key';
-const SHARED =
-  'coredns-custom is shared: use server-side apply with a field manager for each key; a client-side apply by a second owner, ' +
-  "or a server-side apply with the same field manager, deletes the first owner's keys; Argo CD and Flux use one field manager for all apps, so let a single app " +
-  'manage all keys and read the Service names of the other apps from files';
 const ALL_SERVICES =
   'the server block answers for all Services of the cluster, without a cache and with a TTL of 5 s, so it stays the same when you add or remove one';
 
@@ -64,7 +60,6 @@ export function ownServerBlock(question: Question): DeliveryPlan {
       isShared ? ALL_SERVICES : OVERRIDES,
       ...(file ? [] : [UNCHECKED]),
       ...(isShared ? [] : [ONE_KEY]),
-      SHARED,
     ],
     refusals,
   };

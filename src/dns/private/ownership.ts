@@ -1,0 +1,53 @@
+// No default is safe: rendering the object can remove what others have written, and dropping it lets a prune delete it.
+import type { IConstruct } from 'constructs';
+import { suggestedFolder } from './written-files';
+import { hasKeepPolicy } from '../../model/objects/helm-policy';
+import { HAND_OVER_STEPS } from '../../model/objects/hosts/cluster-dns-config';
+import { writesHelmChart } from '../../workload/stages/helm-chart';
+import type { Advice, AdviceRefusal, ConfigMapEdit, Situation } from '../advice/advice';
+import { isPatchedInValues, withEarlierPatches } from '../advice/complete';
+import { wholeObjects } from '../advice/deliver';
+import type { KubernetesObject } from '../advice/delivery/rendered';
+
+/** Asks for `ownsConfiguration` if there is an object to own. An app with nothing to change need not state it. */
+export function unknownOwnerRefusals(patch: IConstruct, situation: Situation, advice: Advice): AdviceRefusal[] {
+  const objects = Object.values(wholeObjects(atStake(patch, situation, advice))).filter(Boolean);
+  if (objects.length === 0) return [];
+  const writeFiles = `writeFiles('${suggestedFolder(patch)}')`;
+  return [
+    {
+      code: 'owner-unknown',
+      where: 'ownsConfiguration',
+      message:
+        `the cluster's DNS is configured by ${objects.map(titleOf).join(' and ')}, which others may write to, and you have not stated whether this app owns it. ` +
+        `With false, the chart stays empty, and ${writeFiles} writes a patch for the owner. ` +
+        'With true, the chart holds the whole object, so applying it can remove what others have written, and kubectl delete deletes it',
+      fix:
+        'write true only if your manifests hold this object today and nobody else writes to it; ' +
+        `otherwise write false and call ${writeFiles}, but if your manifests hold it today, first keep it from being pruned as described in ${HAND_OVER_STEPS}`,
+    },
+  ];
+}
+
+/** The change, and the earlier patches that are lost if their objects silently leave the manifests. */
+function atStake(patch: IConstruct, situation: Situation, advice: Advice): Advice {
+  const patched = withEarlierPatches(situation, advice);
+  // Helm deletes an object that leaves its release if the annotation is missing in the cluster.
+  const isInRelease = (edit?: ConfigMapEdit): boolean => writesHelmChart(patch) && !isKeptOutsideHelm(edit);
+  const mainIsAtStake =
+    situation.platform.delivery === 'config-map' ? isInRelease(patched.edit) : isPatchedInValues(situation);
+  return {
+    ...advice,
+    edit: mainIsAtStake ? patched.edit : advice.edit,
+    nodeLocalEdit: isInRelease(patched.nodeLocalEdit) ? patched.nodeLocalEdit : advice.nodeLocalEdit,
+  };
+}
+
+function isKeptOutsideHelm(edit: ConfigMapEdit | undefined): boolean {
+  if (!edit?.current.isFetched) return false;
+  return hasKeepPolicy(edit.current) && !edit.current.metadata?.annotations?.['meta.helm.sh/release-name'];
+}
+
+function titleOf({ kind, metadata: { namespace, name } }: KubernetesObject): string {
+  return `the ${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
+}
