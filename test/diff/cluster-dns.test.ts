@@ -1,4 +1,7 @@
 import * as fc from 'fast-check';
+import { APPLIED_BY, type AppliedBy } from '../../src/check/engine/settings/applied-by';
+import { DEFAULT_SETTINGS } from '../../src/check/engine/settings/settings';
+import { compare } from '../../src/diff/pipeline/compare';
 import { compareTexts } from '../../src/diff/pipeline/compare-texts';
 import { CHANGE_REPORTS } from '../../src/diff/reports';
 import { kept } from '../../src/dns/advice/delivery/gitops';
@@ -253,30 +256,117 @@ describe('the rendered coredns-custom, compared with the live ConfigMaps', () =>
   });
   const lastApplied = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(custom(theirs)) };
 
+  const KEY_REMOVED = 'hazard diff-dns-key-removed';
+  const live = (metadata: object, data: object = theirs) => [platform, custom(data, { ...LIVE, ...metadata })];
+  const outcomeUnder = (appliedBy: AppliedBy, old: object[], next: object[]) =>
+    compare(old, next, { minor: 37, settings: { ...DEFAULT_SETTINGS, appliedBy } })
+      .changes.filter(({ effect }) => effect === 'hazard')
+      .map(({ ruleId }) => `hazard ${ruleId}`);
+
   test.each([
-    ['with an unknown tool', {}],
-    ['with a client-side apply', { annotations: lastApplied }],
-    ['with its own field manager', { managedFields: [manager('corp', 'corp.server'), manager('shop', 'shop.server')] }],
-  ])('does not mention a key that another owner wrote %s', (_, metadata) => {
-    expect(outcome([platform, custom(theirs, { ...LIVE, ...metadata })], rendered(ours))).toEqual([
-      'ConfigMap coredns-custom, key shop.server',
-    ]);
-    expect(outcome([platform, custom({ ...theirs, ...ours }, { ...LIVE, ...metadata })], rendered(ours))).toEqual([]);
+    ['with its own field manager', [manager('corp', 'corp.server'), manager('shop', 'shop.server')]],
+    ['with kubectl edit', [{ ...manager('kubectl-edit', 'corp.server'), operation: 'Update' }]],
+  ])('does not mention a key that another owner wrote %s', (_, managedFields) => {
+    expect(outcome(live({ managedFields }), rendered(ours))).toEqual(['ConfigMap coredns-custom, key shop.server']);
+    expect(outcome(live({ managedFields }, { ...theirs, ...ours }), rendered(ours))).toEqual([]);
   });
 
-  test('still shows a key that the apply deletes, because the same field manager wrote it', () => {
-    const managedFields = [manager('argocd-controller', 'corp.server', 'shop.server')];
-    expect(outcome([custom({ ...theirs, ...ours }, { ...LIVE, managedFields })], rendered(ours))).toEqual([
-      'ConfigMap coredns-custom, key corp.server',
+  test('asks for the managed fields if the live object does not show who wrote a key', () => {
+    expect(compared(live({}, { ...theirs, ...ours }), rendered(ours)).notJudged).toMatchObject([
+      { message: expect.stringMatching(/also has corp\.server, .* fetch it with --show-managed-fields/) },
     ]);
+  });
+
+  test.each<[string, object, AppliedBy[]]>([
+    ['a client-side apply', { annotations: lastApplied }, ['kubectl', 'argo-cd']],
+    ['a server-side apply', { managedFields: [manager('kubectl', 'corp.server')] }, ['kubectl']],
+    ['Argo CD', { managedFields: [manager('argocd-controller', 'corp.server')] }, ['argo-cd']],
+    ['Flux', { managedFields: [manager('kustomize-controller', 'corp.server')] }, ['flux']],
+    ['Helm 3', { managedFields: [{ ...manager('helm', 'corp.server'), operation: 'Update' }] }, ['helm']],
+    ['Helm 4', { managedFields: [manager('helm', 'corp.server')] }, ['helm']],
+  ])('is a hazard if it removes a key that %s wrote', (_, metadata, removers) => {
+    expect(outcome(live(metadata), rendered(ours))).toEqual([KEY_REMOVED, 'ConfigMap coredns-custom, key shop.server']);
+    const tools = Object.keys(APPLIED_BY) as AppliedBy[];
+    const stopped = tools.filter((tool) => outcomeUnder(tool, live(metadata), rendered(ours)).includes(KEY_REMOVED));
+    expect(stopped.sort()).toEqual([...removers].sort());
+  });
+
+  test.each(['corp.server', 'names.override', 'corp.db'])(
+    'is a hazard if the same field manager wrote the key %s, even if nothing else changes',
+    (key) => {
+      const metadata = { annotations: kept(), managedFields: [manager('team', key, 'shop.server')] };
+      expect(outcome(live(metadata, { [key]: '# of the team\n', ...ours }), rendered(ours))).toEqual([KEY_REMOVED]);
+    },
+  );
+
+  test('is no hazard if it only replaces an earlier key of the patch', () => {
+    const old = live(
+      { managedFields: [manager('shop', 'db.server', 'shop.server')] },
+      { 'db.server': ownBlock('mq'), ...ours },
+    );
+    expect(outcome(old, rendered({ 'shop.server': ownBlock('db', 'mq') }))).not.toContain(KEY_REMOVED);
   });
 
   test("reports a hazard if another owner's key or the live Corefile already serves one of its zones", () => {
     const expected = ['hazard diff-dns-invalid', 'ConfigMap coredns-custom, key shop.server'];
-    expect(outcome([platform, custom({ 'zoo.server': ownBlock('db') }, LIVE)], rendered(ours))).toEqual(expected);
+    const managedFields = [manager('zoo', 'zoo.server')];
+    expect(outcome(live({ managedFields }, { 'zoo.server': ownBlock('db') }), rendered(ours))).toEqual(expected);
     const serving = coredns(`${main()}${ownBlock('db')}import custom/*.server\n`, LIVE);
     expect(outcome([serving], rendered(ours))).toEqual(expected);
   });
+});
+
+describe("the other objects that configure the cluster's DNS", () => {
+  const operator = (spec: object, metadata: object = {}) => ({
+    apiVersion: 'operator.openshift.io/v1',
+    kind: 'DNS',
+    metadata: { name: 'default', ...metadata },
+    spec,
+  });
+  const chartConfig = (valuesContent: string, metadata: object = {}) => ({
+    apiVersion: 'helm.cattle.io/v1',
+    kind: 'HelmChartConfig',
+    metadata: { name: 'rke2-coredns', namespace: 'kube-system', ...metadata },
+    spec: { valuesContent },
+  });
+  const applied = (object: any) => {
+    const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(object) };
+    return { ...object, metadata: { ...object.metadata, ...LIVE, annotations } };
+  };
+  const hazardsOf = (old: object[], next: object[]) =>
+    compared(old, next).changes.flatMap(({ effect, ruleId, message }) =>
+      effect === 'hazard' ? `${ruleId}: ${message}` : [],
+    );
+  const CACHE = { cache: { negativeTTL: '1s' } };
+
+  test.each([
+    [
+      '"servers" from spec',
+      applied(operator({ servers: [{ name: 'corp' }] })),
+      operator(CACHE, { annotations: kept() }),
+    ],
+    ['"replicaCount" from spec.valuesContent', chartConfig('replicaCount: 3\n', LIVE), chartConfig('servers: []\n')],
+    [
+      '"corp.db" from data',
+      applied(configMap({ 'Corefile': main(), 'corp.db': 'zone' })),
+      coredns(main(), { annotations: kept() }),
+    ],
+  ])('are a hazard if the manifest removes %s', (what, old, next) => {
+    expect(hazardsOf([old], [next])).toEqual([
+      expect.stringContaining(`diff-dns-key-removed: applying this manifest removes ${what} of the live object`),
+    ]);
+  });
+
+  test("are no hazard if the user's own ConfigMap drops a key that it had", () => {
+    expect(hazardsOf([applied(configMap({ 'Corefile': main(), 'corp.db': 'zone' }))], [coredns(main())])).toEqual([]);
+  });
+
+  test.each([operator(CACHE), chartConfig('servers: []\n')])(
+    'are a hazard if the $kind leaves the manifests',
+    (old) => {
+      expect(hazardsOf([old], [])).toEqual([expect.stringMatching(/^diff-dns-removed: .*#give-up-the-ownership/)]);
+    },
+  );
 });
 
 test('the Corefile is searched for secrets equally often, however many of its server blocks are removed', () => {

@@ -47,6 +47,7 @@ const DATA_HAZARDS = [
   'diff-pdb-quorum',
   'diff-rollback',
   'diff-dns-block-removed',
+  'diff-dns-key-removed',
   'diff-dns-removed',
   'diff-dns-invalid',
   'diff-build-broken',

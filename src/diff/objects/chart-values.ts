@@ -35,7 +35,7 @@ export function switchesOf(sources: readonly ValueSource[]): Switches {
     if (name.endsWith(SUFFIX) && isOn !== undefined) switches.set(name.slice(0, -SUFFIX.length), { isOn, path });
   };
   for (const { content, path } of sources) {
-    if (typeof content === 'string') visit(parsed(content), [], undefined);
+    if (typeof content === 'string') visit(parsedValues(content), [], undefined);
     else visit(content, [], path);
   }
   return switches;
@@ -54,7 +54,7 @@ function booleanOf(value: unknown): boolean | undefined {
   return value === false || value === 'false' ? false : undefined;
 }
 
-function parsed(yaml: string): unknown {
+export function parsedValues(yaml: string): unknown {
   try {
     return readDocument(yaml, { isLenient: true }).value;
   } catch (error) {

@@ -1,4 +1,5 @@
-import { keysOfOthers, reportLiveConflicts } from './shared-custom';
+import { foreignKeys, reportForeignDnsKeys } from './foreign-dns-keys';
+import { reportLiveConflicts } from './shared-custom';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import type { Corefile, ServerBlock } from '../../model/corefile/cst';
 import { differOnlyInOwnCacheLines, isZoneOfServices } from '../../model/corefile/own-cache-lines';
@@ -6,9 +7,17 @@ import { parse } from '../../model/corefile/parse';
 import { blockZones, directives } from '../../model/corefile/server-block';
 import { startProblems } from '../../model/corefile/start-problem';
 import { covers, keyAddress, keyZone } from '../../model/corefile/zone';
+import { OUTLIVES_APP } from '../../model/identity/labels';
 import { HELM_CONDITION, keepCommand } from '../../model/objects/helm-policy';
-import { corefileRole, isClusterDns, isNodeCache } from '../../model/objects/hosts/cluster-dns-config';
-import { namespaceOf } from '../../model/objects/object-set';
+import {
+  HAND_OVER_STEPS,
+  corefileRole,
+  hasPatchAnnotations,
+  isDnsChartConfig,
+  isDnsConfig,
+  isDnsOperator,
+  isNodeCache,
+} from '../../model/objects/hosts/cluster-dns-config';
 import { isKept } from '../../model/objects/pruning';
 import { type Json, map, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
@@ -24,6 +33,7 @@ import { fileKindOf } from '../review/files';
 import { reviewMetadata } from '../review/metadata';
 
 const COMPARE_WITH_LIVE = `${manualPage('guides/cluster-dns.md')}#review-a-change`;
+const WAY_OUT_OF_REMOVAL = `keep it in the manifests, or follow ${HAND_OVER_STEPS} and accept this hazard`;
 const RISKS = {
   changed:
     'this affects the DNS lookups of every pod in the cluster; check that it undoes no change that someone else made',
@@ -31,15 +41,12 @@ const RISKS = {
   onlyLive: 'the key is only in the cluster; the apply deletes it if the same field manager wrote it',
 };
 /** The annotations with which our patch keeps GitOps tools and Helm from deleting the ConfigMap. */
-const PROTECTING = [
-  'argocd.argoproj.io/sync-options',
-  'kustomize.toolkit.fluxcd.io/prune',
-  'kustomize.toolkit.fluxcd.io/ssa',
-  'helm.sh/resource-policy',
-];
+const PROTECTING = [...Object.keys(OUTLIVES_APP), 'kustomize.toolkit.fluxcd.io/ssa'];
 
 /** Reports the changes of the ConfigMaps that configure CoreDNS and NodeLocal DNSCache. */
 export function reportClusterDns(renderings: Renderings, results: Results): void {
+  reportForeignDnsKeys(renderings, results);
+  reportRemovedSettings(renderings, results);
   const changes = renderings.objectChanges.filter(({ old, next }) => isDnsConfig(old) || isDnsConfig(next));
   if (changes.length === 0) return;
   const { appliedBy } = renderings.settings;
@@ -49,12 +56,13 @@ export function reportClusterDns(renderings: Renderings, results: Results): void
     // A ConfigMap that is only in the cluster was fetched with the others, and is no part of these manifests.
     if (next === undefined && !isLive(old)) results.add(old, ofWholeObject(dnsRemoved(old, appliedBy)));
     if (next !== undefined) {
+      const ofOthers = keysOfOthers(change, appliedBy);
       const isRejected =
         results.newErrors.of(next).length > 0 ||
         reportRejected(change, results) ||
         reportLiveConflicts(change, renderings, results);
-      if (old !== undefined && isParsedCompletely(next)) reportRemovedBlocks(change, addresses, results);
-      reviewKeys(change, isRejected, appliedBy, results);
+      if (old !== undefined && isParsedCompletely(next)) reportRemovedBlocks(change, ofOthers, addresses, results);
+      reviewKeys(change, ofOthers, isRejected, appliedBy, results);
       results.addConcerns(next, reviewOtherFields(change, renderings));
       results.markReviewed(next);
     }
@@ -62,17 +70,30 @@ export function reportClusterDns(renderings: Renderings, results: Results): void
   }
 }
 
-/** The Helm chart of CoreDNS names its ConfigMap after the release, so any Corefile in kube-system counts. */
-export function isDnsConfig(object: Json): boolean {
-  if (object?.kind !== 'ConfigMap') return false;
-  return isClusterDns(object) || (namespaceOf(object) === 'kube-system' && 'Corefile' in map(object.data));
+/** The keys that `reportForeignDnsKeys` has judged. */
+function keysOfOthers(change: ObjectChange, appliedBy: AppliedBy | undefined): ReadonlySet<string> {
+  const judged = foreignKeys(change, appliedBy).filter(
+    ({ fate }) => fate !== 'unknown' || hasPatchAnnotations(change.next),
+  );
+  return new Set(judged.map(({ key }) => key));
+}
+
+/** Reports the removal of an object from which OpenShift or RKE2 generates the Corefile. */
+function reportRemovedSettings({ objectChanges, settings }: Renderings, results: Results): void {
+  for (const { old, next } of objectChanges) {
+    if (next !== undefined || isLive(old) || !(isDnsOperator(old) || isDnsChartConfig(old))) continue;
+    const pruning = isKept(old, settings.appliedBy) ? 'deleting it despite its annotations' : 'pruning it';
+    const message = `the ${old.kind} that configures the cluster's DNS is removed from the manifests: ${pruning} loses all its settings; ${WAY_OUT_OF_REMOVAL}`;
+    results.add(old, ofWholeObject(hazard('diff-dns-removed', message)));
+    results.markReported(old);
+  }
 }
 
 /** The effect of removing a ConfigMap of the cluster's DNS from the manifests. */
 export function dnsRemoved(old: Json, appliedBy: AppliedBy | undefined): Classification {
   const message =
     `the ConfigMap of the cluster's DNS is removed from the manifests: ${effectOfRemoval(old, appliedBy)}; ` +
-    'keep it in the manifests, or accept this hazard if nothing will delete it';
+    WAY_OUT_OF_REMOVAL;
   return hazard('diff-dns-removed', message);
 }
 
@@ -109,9 +130,13 @@ function problemsOf(file: Corefile): Array<{ readonly line: number; readonly mes
   return startProblems(file).map(({ token, message }) => ({ line: token.line, message }));
 }
 
-function reportRemovedBlocks(change: ObjectChange, served: ServedAddresses, results: Results): void {
+function reportRemovedBlocks(
+  change: ObjectChange,
+  ofOthers: ReadonlySet<string>,
+  served: ServedAddresses,
+  results: Results,
+): void {
   const { old, next, newStored } = change;
-  const ofOthers = keysOfOthers(change);
   for (const key of Object.keys(map(old.data)).filter((each) => !ofOthers.has(each))) {
     const isLeftOut = map(newStored.data)[key] === undefined;
     if (isLeftOut && mayBelongToOthers(old)) continue;
@@ -207,12 +232,12 @@ function idOf(configMap: Json, address: string): string {
 
 function reviewKeys(
   change: ObjectChange,
+  ofOthers: ReadonlySet<string>,
   isRejected: boolean,
   appliedBy: AppliedBy | undefined,
   results: Results,
 ): void {
   const { old, next, newStored } = change;
-  const ofOthers = keysOfOthers(change);
   const [before, after] = [map(old?.data), map(newStored.data)];
   const riskOfAdding = appliedBy === undefined ? `${RISKS.added}; in a rollback, ${HELM_CONDITION}` : RISKS.added;
   for (const key of changedKeys(before, after).filter((each) => !ofOthers.has(each))) {

@@ -1,10 +1,10 @@
 // Members' PVCs and the ConfigMaps of the cluster's DNS usually exist before they enter a Helm release.
-import { dnsRemoved, isDnsConfig } from './cluster-dns';
+import { dnsRemoved } from './cluster-dns';
 import { hasOwnCacheLines } from '../../model/corefile/own-cache-lines';
 import { parse } from '../../model/corefile/parse';
 import { GROWN_LABEL, RESTORED_LABEL } from '../../model/identity/labels';
 import { hasKeepPolicy, keepCommand } from '../../model/objects/helm-policy';
-import { hasPatchAnnotations } from '../../model/objects/hosts/cluster-dns-config';
+import { hasPatchAnnotations, isDnsConfig } from '../../model/objects/hosts/cluster-dns-config';
 import { namespaceOf } from '../../model/objects/object-set';
 import { append } from '../../model/values/collections';
 import { type Json, map, text } from '../../model/values/json';
