@@ -184,11 +184,21 @@ describe('the DNS resolver of the e2e tests', () => {
     });
 
     test('resolves a known name with a TTL of 60 seconds', async () => {
-      expect(await resolver.ask('a.example')).toEqual({ rcode: 'NOERROR', addresses: ['198.18.254.1'], ttl: 60 });
+      expect(await resolver.ask('a.example')).toEqual({
+        rcode: 'NOERROR',
+        addresses: ['198.18.254.1'],
+        owners: ['a.example'],
+        ttl: 60,
+      });
     });
 
     test("gets NXDOMAIN with the zone's TTL for a missing name", async () => {
-      expect(await resolver.ask('missing-a.example')).toEqual({ rcode: 'NXDOMAIN', addresses: [], ttl: 60 });
+      expect(await resolver.ask('missing-a.example')).toEqual({
+        rcode: 'NXDOMAIN',
+        addresses: [],
+        owners: [],
+        ttl: 60,
+      });
     });
 
     test('gets NXDOMAIN for a name outside the zone of that server', async () =>

@@ -2,6 +2,7 @@
 // without them.
 import { isDeepStrictEqual } from 'util';
 import { serverBlock } from '../../../src/dns/advice/own-server-block';
+import { platformOf } from '../../../src/dns/advice/platforms';
 import { parse } from '../../../src/model/corefile/parse';
 import { corefile } from '../../../test/model/corefile/corefiles';
 import { CoreDnsVersion } from '../../harness/build/programs';
@@ -66,7 +67,7 @@ export async function proveMonitoredBlock(run: Run, versions: readonly CoreDnsVe
   const failures: string[] = [];
   for (const { version, platform, isWhole } of trials) {
     const main = corefile(platform, 'cache 30');
-    const block = serverBlock(ZONES, ['cluster.local'], parse(main), 53);
+    const block = serverBlock(ZONES, ['cluster.local'], parse(main), platformOf(platform.toLowerCase())!);
     const seen = await observe(run, version, main, isWhole ? block : block.replace(MONITORING, ''));
     if (isDeepStrictEqual(seen, { isReadyEarly: !isWhole, isCounted: isWhole })) continue;
     const which = isWhole ? 'as it is written' : 'without ready and prometheus';

@@ -17,6 +17,8 @@ export interface ClusterCoreDnsOptions extends ServerText {
    * @default - the Corefile names none
    */
   readonly clusterDns?: string;
+  /** Further files beside the Corefile, by name. */
+  readonly files?: Readonly<Record<string, string>>;
 }
 
 /** A name that every cluster has. */
@@ -44,6 +46,7 @@ export async function launchInCluster(access: Access, host: Host, options: Clust
   const local = (file: string, text: string): string =>
     file.endsWith('.override') ? text : localCorefile(text, places);
   const files = {
+    ...options.files,
     kubeconfig: kubeconfig(access),
     Corefile: localCorefile(corefile, places),
     ...Object.fromEntries(Object.entries(custom).map(([file, text]) => [`custom/${file}`, local(file, text)])),

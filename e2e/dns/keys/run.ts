@@ -3,6 +3,7 @@
 import { deepStrictEqual, match, ok } from 'assert';
 import * as fc from 'fast-check';
 import { CustomConfigMap } from './custom-config-map';
+import { requireSameAnswers } from './same-answers';
 import { PLATFORMS } from '../../../src/dns/advice/platforms';
 import { DEFAULTS } from '../../../test/dns/advice/situations';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
@@ -62,6 +63,7 @@ const cluster = shared(
       await plane.apply([
         ...SERVICES.map((name) => service(name, { ports: [{ port: 80 }] })),
         service('alias.prod', { type: 'ExternalName', externalName: 'db.example' }),
+        service('inner.prod', { type: 'ExternalName', externalName: 'redis.prod.svc.cluster.local' }),
       ]);
       return { plane, access: await coreDnsAccess(plane), upstream: await StubUpstream.start() };
     } catch (error) {
@@ -159,6 +161,14 @@ for (const { id } of PLATFORMS.filter(({ delivery }) => delivery === 'own-server
     ]);
     deepStrictEqual((await cluster()).upstream.queries('absent.prod.svc.cluster.local'), 0);
   });
+
+  for (const isCorefileGiven of [true, false]) {
+    const how = isCorefileGiven ? 'with' : 'without';
+    slowTest(`${id}: the default key, made ${how} the Corefile, changes no answer`, async () => {
+      const { plane, access, upstream } = await cluster();
+      await requireSameAnswers({ plane, access, upstream: upstream.address, version: VERSION }, id, isCorefileGiven);
+    });
+  }
 
   slowTest(`${id}: CoreDNS does not start with two keys for one zone`, async () => {
     const { plane, access, upstream } = await cluster();

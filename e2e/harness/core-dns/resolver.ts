@@ -7,6 +7,8 @@ export interface Answer {
   readonly rcode: string;
   /** IPv4 addresses, sorted. */
   readonly addresses: readonly string[];
+  /** The names of the answer records. A client ignores those that do not match its question. */
+  readonly owners: readonly string[];
   /** The smallest TTL of the answer records in seconds, or the TTL of the SOA record if there are no answers. */
   readonly ttl: number | undefined;
 }
@@ -60,6 +62,7 @@ function read(packet: Buffer): Answer {
   return {
     rcode,
     addresses: answers.flatMap((record) => (record.type === 'A' ? [record.data] : [])).sort(),
+    owners: answers.map(({ name }) => name),
     ttl: ttls.length > 0 ? Math.min(...ttls) : undefined,
   };
 }

@@ -19,6 +19,8 @@ const COPIES: ReadonlyArray<readonly [from: CoreDnsRelease, before: CoreDnsRelea
   ],
 ];
 const FORWARDS: CoreDnsRelease = [1, 145, 0];
+/** From this version, the adapter (v0.8.0) skips the zones of the cluster domain, so the node cache's own block has them. */
+const SKIPS_CLUSTER: CoreDnsRelease = [1, 157, 0];
 const COPIED = /(^|\/)custom-server-block\.server$/;
 const SAID =
   'Gardener 1.132 to 1.144 copies this server block into NodeLocal DNSCache, whose image has no kubernetes plugin: if NodeLocal DNSCache is enabled, it no longer starts, ' +
@@ -86,7 +88,13 @@ export function unknownGardenerRefusals(asked: GardenerSituation): AdviceRefusal
   return [{ code: 'node-cache-copies', where: 'Gardener of an unknown version', message: SAID, fix: HOW }];
 }
 
-/** The server block that Gardener 1.145 and later adds to NodeLocal DNSCache. It forwards the zones uncached. */
+/** Whether NodeLocal DNSCache, if the cluster has one, keeps caching the names of our server block. */
+export function cachesOnNodes(asked: GardenerSituation): boolean {
+  const version = known(asked);
+  return version !== undefined && !asked.withoutNodeLocal && atLeast(version, SKIPS_CLUSTER);
+}
+
+/** The server block that Gardener 1.145 to 1.156 adds to NodeLocal DNSCache. It forwards the zones uncached. */
 export function copiedBlocks(
   asked: GardenerSituation,
   nodeLocalFile: Corefile | undefined,
@@ -94,7 +102,7 @@ export function copiedBlocks(
 ): string | undefined {
   const version = known(asked);
   const forwards = asked.platform.id === 'gardener' && version !== undefined && atLeast(version, FORWARDS);
-  return forwards && hasCopiedBlocks(nodeLocalFile)
+  return forwards && !cachesOnNodes(asked) && hasCopiedBlocks(nodeLocalFile)
     ? `${zones.map((zone) => `${zone}:53`).join(' ')} {\n    forward . __PILLAR__CLUSTER__DNS__\n}\n`
     : undefined;
 }

@@ -1,5 +1,8 @@
 import { AdviceRefusal } from './advice';
+import { ANSWERING_PLUGINS, answeringLines, usualAnsweringLines } from './answering-plugins';
+import { directiveLines, wordsOf } from './directive-lines';
 import { Platform } from './platform';
+import { servicesZone } from './service-name';
 import { kubernetesOf } from '../../model/corefile/answer-ttl';
 import { Corefile, Option, ServerBlock } from '../../model/corefile/cst';
 import { blocksServing, blockZones } from '../../model/corefile/server-block';
@@ -148,19 +151,16 @@ export function narrowerBlockRefusals(
   );
 }
 
-function wordsOf({ name, args }: Pick<Option, 'name' | 'args'>, { source }: Corefile): string {
-  return [name, ...args].map(({ start, end }) => source.slice(start, end)).join(' ');
-}
-
 /** Copies `ready` and `prometheus` from the main block, so that no new port opens and no global option changes. */
 function monitoringLines(file: Corefile | undefined, main: ServerBlock | undefined): string[] {
   if (file === undefined) return [...USUAL_MONITORING];
   const copied = main?.directives.filter(({ name }) => MONITORING.has(name.text)) ?? [];
-  return copied.flatMap((directive) => {
-    const head = wordsOf(directive, file);
-    const options = (directive.block?.options ?? []).map((option) => `    ${wordsOf(option, file)}`);
-    return options.length === 0 ? [head] : [`${head} {`, ...options, '}'];
-  });
+  return copied.flatMap((directive) => directiveLines(directive, file));
+}
+
+/** Whether the zones hold other people's Services too. */
+function coversAllServices(zones: readonly string[], domains: readonly string[]): boolean {
+  return domains.every((domain) => zones.some((zone) => covers(zone, servicesZone(domain))));
 }
 
 /**
@@ -175,11 +175,13 @@ export function serverBlock(
   zones: readonly string[],
   domains: readonly string[],
   file: Corefile | undefined,
-  defaultPort: number,
+  platform: Platform,
   withOverrides = false,
 ): string {
   const main = file && mainBlock(file, zones);
-  const port = (main && portOf(main)) ?? `${defaultPort}`;
+  const port = (main && portOf(main)) ?? `${platform.port}`;
+  const ofMain = file ? answeringLines(file, main) : usualAnsweringLines(platform, domains);
+  const answering = coversAllServices(zones, domains) ? ofMain : [];
   const bind = main?.directives
     .find(({ name }) => name.text === 'bind')
     ?.tokens.map(({ text }) => text)
@@ -188,7 +190,7 @@ export function serverBlock(
     `${zones.map((zone) => `${zone}:${port}`).join(' ')} {`,
     '    errors',
     ...(bind === undefined ? [] : [`    ${bind}`]),
-    ...monitoringLines(file, main).map((line) => `    ${line}`),
+    ...[...monitoringLines(file, main), ...answering].map((line) => `    ${line}`),
     `    kubernetes ${domains.join(' ')} {`,
     ...optionsOfMain(file, zones)
       .filter(({ name }) => TAKEN_OVER.has(name.text))
@@ -203,7 +205,12 @@ export function serverBlock(
 }
 
 /** The plugins of the main server block that no longer apply once the zones have their own block. */
-export function lostPlugins(file: Corefile | undefined, zones: readonly string[]): string[] {
+export function lostPlugins(
+  file: Corefile | undefined,
+  zones: readonly string[],
+  domains: readonly string[],
+): string[] {
   const main = file && mainBlock(file, zones);
-  return [...new Set(main?.directives.map(({ name }) => name.text).filter((name) => !NO_LOSS.has(name)))];
+  const copied = coversAllServices(zones, domains) ? NO_LOSS.union(ANSWERING_PLUGINS) : NO_LOSS;
+  return [...new Set(main?.directives.map(({ name }) => name.text)).difference(copied)];
 }

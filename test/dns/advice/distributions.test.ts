@@ -81,6 +81,22 @@ describe('the DNS advice for Gardener', () => {
     expect(advice.after!.services).toMatchObject([{ negative: { seconds: 0 }, positive: { seconds: 0 } }]);
   });
 
+  test('says that NodeLocal DNSCache still delays lookups from Gardener 1.157, unless the cluster has none', () => {
+    const advice = (more: Partial<Situation>) => adviceFor('gardener', { gardenerVersion: '1.157.0', ...more });
+    const saysSo = (more: Partial<Situation>) =>
+      advice(more).costs.some((cost) => cost.includes('still caches these names'));
+    const nodeLocal = text(OWN_CACHE);
+    expect(advice({ nodeLocal }).after!.services).toMatchObject([
+      { negative: { seconds: 5 }, positive: { seconds: 5 } },
+    ]);
+    expect([{ nodeLocal }, {}, { withoutNodeLocal: true }, { gardenerVersion: '1.156.1' }].map(saysSo)).toEqual([
+      true,
+      true,
+      false,
+      false,
+    ]);
+  });
+
   test('is refused if the Gardener version cannot be parsed, or is given for another platform', () => {
     expect(codes(adviceFor('gardener', { gardenerVersion: 'new' }))).toEqual(['gardener-version']);
     expect(codes(adviceFor('kubeadm', { gardenerVersion: '1.145' }))).toEqual(['gardener-version']);
@@ -322,9 +338,11 @@ describe('NodeLocal DNSCache image tags', () => {
 
 describe('the separate CoreDNS server block that is generated for chosen Services', () => {
   const AKS = parse(DEFAULTS.aks!);
+  const DOMAINS = ['cluster.local'];
+  const on = (id: string) => platformOf(id)!;
 
   test('serves the zone of each Service, on the port of the main server block', () => {
-    expect(serverBlock([ZONE, 'etcd.prod.svc.cluster.local'], ['cluster.local'], AKS, 1))
+    expect(serverBlock([ZONE, 'etcd.prod.svc.cluster.local'], ['cluster.local'], AKS, on('gardener')))
       .toBe(`${ZONE}:53 etcd.prod.svc.cluster.local:53 {
     errors
     ready
@@ -338,8 +356,8 @@ describe('the separate CoreDNS server block that is generated for chosen Service
   });
 
   test('uses the port of the platform if no Corefile is given, and copies the bind plugin of the main server block', () => {
-    expect(serverBlock([ZONE], ['cluster.local'], undefined, 8053).split('\n')[0]).toBe(`${ZONE}:8053 {`);
-    expect(serverBlock([ZONE], ['cluster.local'], parse('. {\n bind 10.0.0.1 eth0\n}'), 53)).toContain(
+    expect(serverBlock([ZONE], ['cluster.local'], undefined, on('gardener')).split('\n')[0]).toBe(`${ZONE}:8053 {`);
+    expect(serverBlock([ZONE], ['cluster.local'], parse('. {\n bind 10.0.0.1 eth0\n}'), on('aks'))).toContain(
       '\n    bind 10.0.0.1 eth0\n',
     );
   });
@@ -353,7 +371,9 @@ describe('the separate CoreDNS server block that is generated for chosen Service
       ['prometheus {$POD_IP}:9253', 'ready :8282 {', '    monitor continuously', '}'],
     ],
   ])('%s', (_, text, lines) => {
-    const block = serverBlock([ZONE], ['cluster.local'], text === undefined ? undefined : parse(text), 53).split('\n');
+    const block = serverBlock([ZONE], ['cluster.local'], text === undefined ? undefined : parse(text), on('aks')).split(
+      '\n',
+    );
     expect(block.slice(2, block.indexOf('    kubernetes cluster.local {'))).toEqual(lines.map((line) => `    ${line}`));
   });
 
@@ -371,7 +391,7 @@ describe('the separate CoreDNS server block that is generated for chosen Service
       'apiserver_qps 5',
     ];
     expect(
-      serverBlock([ZONE], ['cluster.local'], kubernetes(...options, 'ttl 60'), 53)
+      serverBlock([ZONE], ['cluster.local'], kubernetes(...options, 'ttl 60'), on('aks'))
         .split('\n')
         .slice(4, 15),
     ).toEqual([
@@ -396,12 +416,46 @@ describe('the separate CoreDNS server block that is generated for chosen Service
   });
 
   test('lists the extra plugins of the main server block that no longer apply to its zones', () => {
-    expect(lostPlugins(parse('. {\n errors\n hosts\n rewrite a\n rewrite b\n cache\n log\n}'), [ZONE])).toEqual([
-      'hosts',
-      'rewrite',
-      'log',
-    ]);
-    expect(lostPlugins(undefined, [ZONE])).toEqual([]);
+    expect(
+      lostPlugins(parse('. {\n errors\n hosts\n rewrite a\n rewrite b\n cache\n log\n}'), [ZONE], DOMAINS),
+    ).toEqual(['hosts', 'rewrite', 'log']);
+    expect(lostPlugins(undefined, [ZONE], DOMAINS)).toEqual([]);
+  });
+
+  const NODE_HOSTS = ['hosts /etc/coredns/NodeHosts . {', '    ttl 60', '    reload 15s', '    fallthrough', '}'];
+
+  test.each<[string, string, string | undefined, string[]]>([
+    ['the hosts of k3s', 'k3s', DEFAULTS.k3s, NODE_HOSTS],
+    ['the hosts of k3s without its Corefile', 'k3s', undefined, NODE_HOSTS],
+    [
+      'hosts without arguments',
+      'aks',
+      '. {\n hosts {\n fallthrough\n }\n}',
+      ['hosts /etc/hosts . {', '    fallthrough', '}'],
+    ],
+    ['hosts with zones', 'aks', '. {\n hosts file a.test\n}', ['hosts file a.test']],
+    [
+      'each rewrite',
+      'gardener',
+      '. {\n rewrite stop {\n name regex (.*)\\.a {1}\n }\n rewrite name b c\n}',
+      ['rewrite stop {', '    name regex (.*)\\.a {1}', '}', 'rewrite name b c'],
+    ],
+    [
+      'the rewrite of Gardener without its Corefile',
+      'gardener',
+      undefined,
+      ['rewrite stop name suffix .svc.cluster.local.svc.cluster.local .svc.cluster.local answer auto'],
+    ],
+    ['nothing on AKS', 'aks', undefined, []],
+  ])('repeats %s only if it answers for all Services', (_, id, corefile, lines) => {
+    const file = corefile === undefined ? undefined : parse(corefile);
+    const answering = (zone: string): string[] => {
+      const block = serverBlock([zone], DOMAINS, file, on(id)).split('\n');
+      const plugins = block.slice(2, block.indexOf('    kubernetes cluster.local {')).map((line) => line.slice(4));
+      return plugins.filter((line) => !/^(ready|prometheus)/.test(line));
+    };
+    expect([answering('svc.cluster.local'), answering('cluster.local'), answering(ZONE)]).toEqual([lines, lines, []]);
+    expect(lostPlugins(file, ['svc.cluster.local'], DOMAINS)).toEqual([]);
   });
 
   test('is refused if the Corefile imports no server blocks or already has one for the zone', () => {

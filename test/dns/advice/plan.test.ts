@@ -56,11 +56,19 @@ describe('the plan to give Services their own CoreDNS server block', () => {
   const plan = (more: object = {}) => ownServerBlock(question(situation('aks', more)));
 
   test.each([
-    ['aks', 53],
-    ['k3s', 53],
-    ['doks', 53],
-    ['gardener', 8053],
-  ])('writes the same key on %s for any Services, with or without the Corefile', (id, port) => {
+    ['aks', 53, ''],
+    [
+      'k3s',
+      53,
+      '    hosts /etc/coredns/NodeHosts . {\n        ttl 60\n        reload 15s\n        fallthrough\n    }\n',
+    ],
+    ['doks', 53, ''],
+    [
+      'gardener',
+      8053,
+      '    rewrite stop name suffix .svc.cluster.local.svc.cluster.local .svc.cluster.local answer auto\n',
+    ],
+  ])('writes the same key on %s for any Services, with or without the Corefile', (id, port, ofPlatform) => {
     const wishes: Array<Partial<Situation>> = [
       { services: [REDIS] },
       { services: [REDIS, ETCD] },
@@ -68,13 +76,15 @@ describe('the plan to give Services their own CoreDNS server block', () => {
       { scope: 'cluster', scopeStated: true },
     ];
     for (const wish of wishes) {
+      // This Corefile of Gardener has no rewrite to copy.
+      const answering = id === 'gardener' && !('current' in wish) ? '' : ofPlatform;
       expect(advise(situation(id, wish)).serverBlock).toMatchObject({
         key: 'cdk8s-stateful.server',
         text: `svc.cluster.local:${port} {
     errors
     ready
     prometheus :9153
-    kubernetes cluster.local {
+${answering}    kubernetes cluster.local {
         ttl 5
     }
     loadbalance

@@ -1,6 +1,6 @@
 import { hasEffectAlready } from './plan';
 import { CorefileHome, editText, TextEdit } from './text-edit';
-import { hasCopiedBlocks } from '../gardener';
+import { cachesOnNodes, hasCopiedBlocks } from '../gardener';
 import { Delivery, Platform } from '../platform';
 import { Question } from '../question';
 import { nodeLocalRemedy } from '../remedy';
@@ -15,6 +15,9 @@ const RECONCILED = 'if the addon manager reconciles its ConfigMap, it reverts th
 
 const OF_GARDENER =
   'Gardener restores the Corefile of its NodeLocal DNSCache, and adds the new server block to it as a block that forwards the names to CoreDNS without caching them';
+const CACHED_BY_GARDENER =
+  'from Gardener 1.157, NodeLocal DNSCache still caches these names for up to 5 s, and Gardener restores its Corefile; ' +
+  'if it is enabled and members must find each other immediately, give each its own Service (addPeerServices())';
 
 export interface NodeLocalPlan extends Pick<TextEdit, 'edit' | 'refusals'> {
   readonly reasons: readonly string[];
@@ -30,8 +33,10 @@ export function nodeLocalHome({ delivery }: Platform): CorefileHome {
 /** Plans the change to NodeLocal DNSCache, whose delay adds to that of CoreDNS. */
 export function nodeLocalPlan(question: Question): NodeLocalPlan {
   const { situation, zones, nodeLocalFile } = question;
+  const isOfGardener = situation.platform.id === 'gardener' && hasCopiedBlocks(nodeLocalFile);
+  if (cachesOnNodes(situation) && (isOfGardener || !nodeLocalFile)) return { ...NONE, costs: [CACHED_BY_GARDENER] };
   if (!nodeLocalFile) return NONE;
-  if (situation.platform.id === 'gardener' && hasCopiedBlocks(nodeLocalFile)) return { ...NONE, costs: [OF_GARDENER] };
+  if (isOfGardener) return { ...NONE, costs: [OF_GARDENER] };
   const wantedChange = nodeLocalRemedy(situation, zones, nodeLocalFile);
   if (hasEffectAlready(nodeLocalFile, question, wantedChange)) return NONE;
   const { edit, refusals } = editText(

@@ -38,13 +38,13 @@ export function ownServerBlock(question: Question): DeliveryPlan {
     ...unknownGardenerRefusals(situation),
   ];
   if (refusals.length > 0) return refused(refusals);
-  const lost = lostPlugins(file, zones);
+  const lost = lostPlugins(file, zones, domains);
   const options = lostOptions(file, zones);
   return {
     kind: 'own-server-block',
     serverBlock: {
       key: `${key ?? SHARED_KEY}.server`,
-      text: serverBlock(zones, domains, file, platform.port, isShared),
+      text: serverBlock(zones, domains, file, platform, isShared),
       zones,
       isShared,
     },
