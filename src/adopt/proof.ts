@@ -2,13 +2,28 @@ import { essentials, omit } from './essentials';
 import { PatchOperation, patchesBetween } from './patches';
 import { keyOf, titleOf } from './selection';
 import { compare } from '../diff/pipeline/compare';
-import { IGNORE_ANNOTATION, REPLICAS_ANNOTATION } from '../model/identity/labels';
-import { Json, formatPath } from '../model/values/json';
+import { IGNORE_ANNOTATION, OUTLIVES_APP, REPLICAS_ANNOTATION } from '../model/identity/labels';
+import { keptByDefaultValue } from '../model/objects/storage/keep-annotations';
+import { Json, formatPath, map } from '../model/values/json';
 import { compact } from '../workload/values/compact';
 
 /** The patches that make a rendered object equivalent to the original, ignoring this library's own annotations. */
 export function missingFrom(rendered: Json, original: Json): PatchOperation[] {
-  return patchesBetween(comparable(rendered), comparable(original));
+  const expected = becomesKept(rendered, original) ? keptByDefault(original) : original;
+  return patchesBetween(comparable(rendered), comparable(expected));
+}
+
+/** Whether a workload has added the annotations that keep its Namespace or a mounted PVC from being pruned. */
+export function becomesKept(rendered: Json, original: Json): boolean {
+  if (original.kind !== 'Namespace' && original.kind !== 'PersistentVolumeClaim') return false;
+  const [before, after] = [original, rendered].map(({ metadata }) => map(metadata.annotations));
+  return Object.keys(OUTLIVES_APP).some((key) => before[key] !== after[key]);
+}
+
+function keptByDefault({ metadata, ...rest }: Json): Json {
+  const own = map(metadata.annotations);
+  const keeping = Object.keys(OUTLIVES_APP).map((key) => [key, keptByDefaultValue(key, own[key])]);
+  return { ...rest, metadata: { ...metadata, annotations: { ...own, ...Object.fromEntries(keeping) } } };
 }
 
 /**

@@ -2,7 +2,8 @@ import type { Adoption } from './adopt';
 import { essentials } from './essentials';
 import { impactOfFix } from './fix-impact';
 import { commandsToEndOwnership } from './helm-ownership';
-import { HELM_HOOK, hasForeignReplicas, isStatefulSet, titleOf } from './selection';
+import { becomesKept } from './proof';
+import { HELM_HOOK, hasForeignReplicas, isStatefulSet, keyOf, titleOf } from './selection';
 import { ONLY_AT_SYNTH } from './severities';
 import { classThatCopiesSet } from '../diff/engine/copy-advice';
 import { isLive } from '../diff/engine/kept';
@@ -49,7 +50,8 @@ function verdict({ sets, selection: { kept } }: Adoption): string[] {
   return lines;
 }
 
-function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption): string[][] {
+function warnings({ selection: { kept, secrets, generated, hooks }, manifests }: Adoption): string[][] {
+  const rendered = new Map(manifests.map((object) => [keyOf(object), object]));
   const sets = kept.filter(isStatefulSet);
   const secretNames = new Set([...secrets.map(({ metadata }) => metadata.name), ...sets.flatMap(mountedSecrets)]);
   const passwords = kept.flatMap((object) =>
@@ -104,6 +106,10 @@ function warnings({ selection: { kept, secrets, generated, hooks } }: Adoption):
     section(
       titles(kept.filter((object) => object.kind === 'Deployment' && classThatCopiesSet(object) !== undefined)),
       `These databases stay in their Deployments. To move one into a server class, see ${LEAVING_DEPLOYMENT_PAGE}:`,
+    ),
+    section(
+      titles(kept.filter((object) => becomesKept(rendered.get(keyOf(object)), object))),
+      'These objects hold data, so they get annotations by which Argo CD, Flux and Helm keep them when the app is removed:',
     ),
     section(titles(hooks), 'Left out, because Helm only runs them for a test, rollback or uninstall:'),
     section(countsByKind(generated), 'Left out, because the cluster or a controller creates them:'),

@@ -488,3 +488,32 @@ test('adopt gives a finding the same severity as check if the path of the file n
   expect(findings).toContainEqual(expect.objectContaining({ ruleId: 'spread-present', severity: 'info' }));
   expect((await ran(`adopt ${file}`)).err).toContain('spread-present (info;');
 });
+
+test.each([
+  [undefined, 'Prune=false,Delete=false'],
+  [{ 'argocd.argoproj.io/sync-options': 'Prune=confirm' }, 'Prune=confirm,Delete=false'],
+])(
+  'adopt accepts a Namespace and a mounted PVC with the annotations %j, and says that they are kept',
+  async (annotations, options) => {
+    const { status, out, err } = await adopt(({ set, container, objects }) => {
+      const { namespace } = set.metadata;
+      const pod = set.spec.template.spec;
+      pod.volumes = [...(pod.volumes ?? []), { name: 'shared', persistentVolumeClaim: { claimName: 'shared' } }];
+      container.volumeMounts.push({ name: 'shared', mountPath: '/shared', readOnly: true });
+      const spec = { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } };
+      objects.push(
+        { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, annotations } },
+        { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'shared', namespace, annotations }, spec },
+      );
+    });
+    expect([status, err]).toEqual([
+      0,
+      expect.stringContaining('when the app is removed:\n  Namespace prod\n  PersistentVolumeClaim prod/shared\n'),
+    ]);
+    const kept = rendered(out).filter(({ kind }) => kind === 'Namespace' || kind === 'PersistentVolumeClaim');
+    expect(kept.map(({ metadata }) => metadata.annotations['argocd.argoproj.io/sync-options'])).toEqual([
+      options,
+      options,
+    ]);
+  },
+);
