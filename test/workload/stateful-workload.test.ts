@@ -280,7 +280,8 @@ describe('members that bootstrap together', () => {
     expect(workload.findings.find((f) => f.ruleId === 'bootstrap-range-unstated')!.fix).toBe(
       'if the server reads the list only to found its cluster, as etcd does, write bootstrapSize: 5 for a new StatefulSet, ' +
         'or the number of members that it was first started with; if the list is its membership, as for the masters of SeaweedFS, ' +
-        'a new member must find itself in it, so pass { members: PeerSelection.all() } to the call that returns the list',
+        'a new member must find itself in it, so pass { members: PeerSelection.all() } to the call that returns the list; ' +
+        'see node_modules/cdk8s-stateful/docs/guides/scaling.md',
     );
   });
 });

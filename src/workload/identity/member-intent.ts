@@ -2,6 +2,7 @@ import type { IdentityUse } from './identity-use';
 import type { Members } from './members';
 import { BOOTSTRAP_ANNOTATION, COPIES_ANNOTATION, MEMBERS_ANNOTATION, QUORUM } from '../../model/identity/labels';
 import { RANGE_UNSTATED } from '../../rules/rule';
+import { manualPage } from '../../text/manual';
 import type { Declaration } from '../stages/declaration';
 import type { DeclarationProblem } from '../stages/problem';
 
@@ -45,7 +46,8 @@ export function bootstrapProblems(
       fix:
         `if the server reads the list only to found its cluster, as etcd does, write bootstrapSize: ${replicas} for a new StatefulSet, ` +
         'or the number of members that it was first started with; if the list is its membership, as for the masters of SeaweedFS, ' +
-        'a new member must find itself in it, so pass { members: PeerSelection.all() } to the call that returns the list',
+        'a new member must find itself in it, so pass { members: PeerSelection.all() } to the call that returns the list; ' +
+        `see ${manualPage('guides/scaling.md')}`,
     },
   ];
 }
