@@ -11,7 +11,7 @@ export const shardsAutoscaled: Rule = {
   title: 'no autoscaler removes some of the pods that hold shards',
   source:
     'k8s.io/api autoscaling/v2/types.go (HPAScalingRules.selectPolicy); a scale-down of SeaweedFS 4.18 on Kubernetes 1.34',
-  dependsOn: ['HorizontalPodAutoscaler.spec.behavior.scaleDown.selectPolicy'],
+  dependsOn: ['HorizontalPodAutoscaler.spec'],
   set: (set, report) => {
     const cause = set.copies === undefined ? undefined : causeOfScaleDown(set);
     if (cause === undefined) return;
