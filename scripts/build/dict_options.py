@@ -20,11 +20,16 @@ def convert_dicts_in(module: dict[str, object]) -> None:
     """Wraps each constructor and method of the module's classes that takes options."""
     for cls in [each for each in module.values() if inspect.isclass(each) and each.__module__ == module["__name__"]]:
         for name, member in list(vars(cls).items()):
-            is_of_class = isinstance(member, classmethod)
-            function = member.__func__ if is_of_class else member
-            if inspect.isfunction(function) and any(_OR_DICT in str(hint) for hint in function.__annotations__.values()):
-                wrapper = _converting(function)
-                setattr(cls, name, functools.update_wrapper(classmethod(wrapper), member, ()) if is_of_class else wrapper)
+            if isinstance(member, classmethod) and _takes_options(member.__func__):
+                method = classmethod(_converting(member.__func__))
+                method.__jsii_name__ = member.__jsii_name__
+                setattr(cls, name, method)
+            elif inspect.isfunction(member) and _takes_options(member):
+                setattr(cls, name, _converting(member))
+
+
+def _takes_options(function: Callable[..., object]) -> bool:
+    return any(_OR_DICT in str(hint) for hint in function.__annotations__.values())
 
 
 def _converting(function: Callable[..., object]) -> Callable[..., object]:
@@ -36,9 +41,7 @@ def _converting(function: Callable[..., object]) -> Callable[..., object]:
             return function(*args, **kwargs)
         call = signature().bind(*args, **kwargs)
         for name, value in call.arguments.items():
-            hint = _hints_of(function).get(name)
-            is_variadic = signature().parameters[name].kind is inspect.Parameter.VAR_POSITIONAL
-            call.arguments[name] = _converted(value, Sequence[hint] if is_variadic else hint)
+            call.arguments[name] = _converted(value, _hints_of(function).get(name))
         return function(*call.args, **call.kwargs)
 
     return wrapper
