@@ -3,14 +3,28 @@ import { PatchOperation, patchesBetween } from './patches';
 import { keyOf, titleOf } from './selection';
 import { compare } from '../diff/pipeline/compare';
 import { IGNORE_ANNOTATION, OUTLIVES_APP, REPLICAS_ANNOTATION } from '../model/identity/labels';
+import { SYNC_OPTIONS } from '../model/identity/sync-options';
+import { hasTwinPorts } from '../model/objects/network/twin-ports';
 import { keptByDefaultValue } from '../model/objects/storage/keep-annotations';
 import { Json, formatPath, map } from '../model/values/json';
+import { withServerSideApplyIfNeeded } from '../workload/stages/server-side-apply';
 import { compact } from '../workload/values/compact';
 
 /** The patches that make a rendered object equivalent to the original, ignoring this library's own annotations. */
 export function missingFrom(rendered: Json, original: Json): PatchOperation[] {
-  const expected = becomesKept(rendered, original) ? keptByDefault(original) : original;
-  return patchesBetween(comparable(rendered), comparable(expected));
+  return patchesBetween(comparable(rendered), comparable(withAddedAnnotations(rendered, original)));
+}
+
+function withAddedAnnotations(rendered: Json, original: Json): Json {
+  if (becomesKept(rendered, original)) return keptByDefault(original);
+  return becomesServerSide(rendered, original) ? withServerSideApplyIfNeeded(original, false) : original;
+}
+
+/** Whether a workload has told Argo CD to apply an object server-side, because it has twin ports. */
+export function becomesServerSide(rendered: Json, original: Json): boolean {
+  if (!hasTwinPorts(original)) return false;
+  const [before, after] = [original, rendered].map((object) => object?.metadata.annotations?.[SYNC_OPTIONS]);
+  return before !== after;
 }
 
 /** Whether a workload has added the annotations that keep its Namespace or a mounted PVC from being pruned. */

@@ -2,7 +2,7 @@ import type { Adoption } from './adopt';
 import { essentials } from './essentials';
 import { impactOfFix } from './fix-impact';
 import { commandsToEndOwnership } from './helm-ownership';
-import { becomesKept } from './proof';
+import { becomesKept, becomesServerSide } from './proof';
 import { HELM_HOOK, hasForeignReplicas, isStatefulSet, keyOf, titleOf } from './selection';
 import { ONLY_AT_SYNTH } from './severities';
 import { classThatCopiesSet } from '../diff/engine/copy-advice';
@@ -110,6 +110,10 @@ function warnings({ selection: { kept, secrets, generated, hooks }, manifests }:
     section(
       titles(kept.filter((object) => becomesKept(rendered.get(keyOf(object)), object))),
       'These objects hold data, so they get annotations by which Argo CD, Flux and Helm keep them when the app is removed:',
+    ),
+    section(
+      titles(kept.filter((object) => becomesServerSide(rendered.get(keyOf(object)), object))),
+      'These objects have a port for both TCP and UDP, so they get an annotation by which Argo CD applies them server-side:',
     ),
     section(titles(hooks), 'Left out, because Helm only runs them for a test, rollback or uninstall:'),
     section(countsByKind(generated), 'Left out, because the cluster or a controller creates them:'),

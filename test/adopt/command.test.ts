@@ -517,3 +517,13 @@ test.each([
     ]);
   },
 );
+
+test('adopt keeps the annotation for a port with both TCP and UDP, and says so', async () => {
+  const { status, out, err } = await adopt(({ container }) => {
+    const [{ containerPort }] = container.ports;
+    container.ports.push({ name: 'udp', containerPort, protocol: 'UDP' });
+  });
+  expect([status, err]).toEqual([0, expect.stringMatching(/applies them server-side:\n {2}StatefulSet /)]);
+  const set = rendered(out).find(({ kind }) => kind === 'StatefulSet');
+  expect(set.metadata.annotations['argocd.argoproj.io/sync-options']).toBe('ServerSideApply=true');
+});
