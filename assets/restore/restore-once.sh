@@ -153,6 +153,11 @@ To load it anyway, or another source that you name in restoreFrom, set restoreAt
   [ "$members" -gt 1 ]
 }
 
+# earlier-copy.sh tells by this note whether a later start belongs to the same attempt.
+note_service() {
+  [ ! -e /scripts/copy.sh ] || put "$volume/cdk8s-copy.service" "${address%:*} $(address_of "${address%:*}")"
+}
+
 try_to_fetch() {
   . /scripts/namespace-guard.sh
   if is_elsewhere "${address%:*}"; then
@@ -165,7 +170,7 @@ try_to_fetch() {
     reply=$(ask confirm)
   fi
   case $reply in
-    done) echo "The data is on the disk. The server loads it next." ;;
+    done) note_service && echo "The data is on the disk. The server loads it next." ;;
     used\ *)
       reply=${reply#used }
       refuse "${reply%% *}" "${reply#* }"

@@ -51,7 +51,8 @@ export interface SourceServerOptions {
    * Starts the copy immediately, even if clients that can write are still connected to the source.
    *
    * Anything that they write after the copy starts is missing from the new server. Use this only for a rehearsal, or if
-   * you know that the clients do not write.
+   * you know that the clients do not write. If you remove only this option, a server that has such a copy waits instead
+   * of starting with it. See docs/guides/copying.md#copy-again.
    *
    * @default false - the copy waits until those clients have disconnected
    */

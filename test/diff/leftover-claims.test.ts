@@ -83,21 +83,21 @@ describe.each<[ClassName, string, Props]>([
   test('gets a warning about an existing PVC when it is added', () => {
     expect(verdicts(without, withCopy)).toEqual([
       'none warning diff-claim-reused: if the PVC data-db-0 is left from an earlier attempt, the server uses it as it is ' +
-        `and copies nothing, so it lacks later writes to the old server; ${ONLY_IF}`,
+        `and copies nothing, so it waits or lacks later writes to the old server; ${ONLY_IF}`,
     ]);
   });
 
   test('gets a warning about the next attempt when it is removed', () => {
     expect(verdicts(withCopy, without)).toEqual([
       'none warning diff-claim-reused: if you add the server again later, it uses an existing PVC such as data-db-0 as it is ' +
-        `and copies nothing, so it lacks later writes to the old server; ${ONLY_IF}`,
+        `and copies nothing, so it waits or lacks later writes to the old server; ${ONLY_IF}`,
     ]);
   });
 
   test('is a hazard if the cluster has a leftover PVC', () => {
     expect(verdicts(live(without, claim('data-db-0')), withCopy)).toEqual([
       'hazard error diff-claim-exists: the cluster already has the PVC data-db-0, and the server uses an existing PVC as it is ' +
-        `and copies nothing, so it lacks later writes to the old server; ${ONLY_IF}`,
+        `and copies nothing, so it waits or lacks later writes to the old server; ${ONLY_IF}`,
     ]);
   });
 });

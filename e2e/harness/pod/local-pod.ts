@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync, writeFileSync } from 'fs';
+import { mkdirSync, renameSync, rmSync, writeFileSync } from 'fs';
 import { CLAIM_FOLDERS, newDisk } from './new-disk';
 import { POD_FOLDERS, withLocalPaths } from './paths';
 import { RenderedContainer, Variables, commandOf, configMapData, containersIn } from './rendered';
@@ -46,10 +46,13 @@ export class LocalPod {
 
   /** Takes the containers and the scripts from the objects of a server. */
   public apply(objects: readonly any[]): this {
-    this.objects = objects;
     for (const mount of ['scripts', 'databases']) {
-      for (const [name, text] of Object.entries(configMapData(objects, mount))) this.write(`${mount}/${name}`, text);
+      const files = configMapData(objects, mount);
+      for (const [name, text] of Object.entries(files)) this.replaceFile(`${mount}/${name}`, text);
+      const removed = Object.keys(configMapData(this.objects, mount)).filter((name) => !(name in files));
+      for (const name of removed) rmSync(this.file(`${mount}/${name}`), { force: true });
     }
+    this.objects = objects;
     return this;
   }
 
@@ -115,6 +118,12 @@ export class LocalPod {
 
   protected findContainer(name: string): RenderedContainer | undefined {
     return containersIn(this.objects).find((container) => container.name === name);
+  }
+
+  /** As with a ConfigMap, a script that is running goes on reading its old file. */
+  private replaceFile(place: string, text: string): void {
+    this.write(`${place}.new`, text);
+    renameSync(this.file(`${place}.new`), this.file(place));
   }
 
   private commandLine(command: readonly string[]): string[] {

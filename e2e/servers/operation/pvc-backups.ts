@@ -4,83 +4,16 @@ import { setTimeout } from 'timers/promises';
 import { gunzipSync } from 'zlib';
 import { Chart, Cron, Duration, Size } from 'cdk8s';
 import type { Case } from './case';
-import { IMAGES, SINGLE } from './images';
-import { type LocalImage, Member } from './member';
-import { sql, stop } from './postgres-members';
-import { ask, startAll } from './redis-members';
-import { MariaDb, MySql, Postgres, Redis, type StatefulServer } from '../../../src';
+import { DATA_SERVERS, type DataServer, POSTGRES, untilSleeping } from './data-servers';
+import { Member } from './member';
+import { startAll } from './redis-members';
+import type { BackupOptions } from '../../../src';
 import { commandOf, containersIn, render } from '../../harness/pod/rendered';
 import { succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
-import { waitFor } from '../../harness/process/wait';
 
 const BACKUP = { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1), keep: 1 };
-const PROPS = { ...SINGLE, backup: BACKUP };
 const WORD = 'irreplaceable';
-
-interface Server {
-  readonly name: string;
-  readonly image: LocalImage;
-  readonly declare: (chart: Chart) => StatefulServer;
-  readonly volume: string;
-  /** Stores WORD, which adds little to the size of a backup. */
-  readonly store: (pod: Member) => Promise<unknown>;
-  /** After this, the server cannot store an origin. */
-  readonly refuseWrites: (pod: Member) => Promise<unknown>;
-}
-
-function mysqlServer(client: string): Pick<Server, 'volume' | 'store' | 'refuseWrites'> {
-  const run = async (pod: Member, statements: string) =>
-    succeeded(await pod.exec([client, '-uroot', '-e', statements]));
-  const readOnly = client === 'mysql' ? 'super_read_only' : 'tx_read_only';
-  return {
-    volume: '/var/lib/mysql',
-    store: (pod) => run(pod, `CREATE DATABASE ${WORD}`),
-    refuseWrites: (pod) => run(pod, `SET GLOBAL ${readOnly} = ON`),
-  };
-}
-
-async function untilSleeping(pod: Member): Promise<void> {
-  const sleepers = () => sql(pod, "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'");
-  await waitFor('a session to hold its lock', 30, async () => (await sleepers()) === '1', 200);
-}
-
-const POSTGRES: Server = {
-  name: 'Postgres',
-  image: IMAGES.postgres,
-  declare: (chart) => new Postgres(chart, 'db', { ...PROPS, version: '17.10-trixie' }),
-  volume: '/var/lib/postgresql/data',
-  store: (pod) => sql(pod, `CREATE TABLE words AS SELECT '${WORD}' AS word`),
-  refuseWrites: async (pod) => {
-    await sql(pod, "ALTER ROLE postgres SET lock_timeout = '1s'");
-    pod.spawn('lock', ['psql', '-Xc', 'BEGIN; LOCK pg_shdescription IN SHARE MODE; SELECT pg_sleep(600)']);
-    await untilSleeping(pod);
-  },
-};
-
-const SERVERS: readonly Server[] = [
-  POSTGRES,
-  {
-    name: 'MySQL',
-    image: IMAGES.mysql,
-    declare: (chart) => new MySql(chart, 'db', { ...PROPS, version: '8.4.10' }),
-    ...mysqlServer('mysql'),
-  },
-  {
-    name: 'MariaDB',
-    image: IMAGES.mariadb,
-    declare: (chart) => new MariaDb(chart, 'db', { ...PROPS, version: '11.8' }),
-    ...mysqlServer('mariadb'),
-  },
-  {
-    name: 'Redis',
-    image: IMAGES.redis,
-    declare: (chart) => new Redis(chart, 'db', { ...PROPS, version: '8.8.0' }),
-    volume: '/data',
-    store: (pod) => ask(pod, 'set', 'word', WORD),
-    refuseWrites: (pod) => ask(pod, 'config', 'set', 'maxmemory', '1'),
-  },
-];
 
 /** A member, and the pods of its CronJob `db-backup`. */
 class BackedUpMember extends Member {
@@ -118,19 +51,19 @@ class BackedUpMember extends Member {
   }
 }
 
-async function start(run: Run, { image, declare }: Pick<Server, 'image' | 'declare'>): Promise<BackedUpMember> {
-  const pod = new BackedUpMember(run, image, render(declare));
+async function start(run: Run, server: DataServer, backup: BackupOptions = BACKUP): Promise<BackedUpMember> {
+  const pod = new BackedUpMember(run, server.image, render((chart) => server.declare(chart, { backup })));
   await startAll([pod]);
   return pod;
 }
 
-async function keepsLastGoodBackup(run: Run, server: Server): Promise<void> {
+async function keepsLastGoodBackup(run: Run, server: DataServer): Promise<void> {
   const pod = await start(run, server);
-  await server.store(pod);
+  await server.store(pod, WORD);
   for (let count = 0; count < 2; count++) await pod.backUpSuccessfully();
   deepStrictEqual(pod.backupsWithWord, [true]);
 
-  await (server === POSTGRES ? stop(pod) : pod.kill());
+  await server.stop(pod);
   pod.loseDisk(server.volume);
   await startAll([pod]);
   await pod.backUpSuccessfully();
@@ -138,9 +71,9 @@ async function keepsLastGoodBackup(run: Run, server: Server): Promise<void> {
   deepStrictEqual(pod.backupsWithWord, [true, false]);
 }
 
-async function backsUpWithoutOrigin(run: Run, server: Server): Promise<void> {
+async function backsUpWithoutOrigin(run: Run, server: DataServer): Promise<void> {
   const pod = await start(run, server);
-  await server.store(pod);
+  await server.store(pod, WORD);
   await server.refuseWrites(pod);
   match(await pod.backUpSuccessfully(), /Warning: the server does not store the origin of its backups/);
   deepStrictEqual(pod.backupsWithWord, [true]);
@@ -149,9 +82,9 @@ async function backsUpWithoutOrigin(run: Run, server: Server): Promise<void> {
 async function failsBesideImport(run: Run): Promise<void> {
   // A short timeout shortens the pauses between the dumps.
   const backup = { ...BACKUP, timeout: Duration.seconds(60) };
-  const declare = (chart: Chart) => new Postgres(chart, 'db', { ...SINGLE, version: '17.10-trixie', backup });
-  const pod = await start(run, { image: IMAGES.postgres, declare });
-  await POSTGRES.store(pod);
+  const declare = (chart: Chart) => POSTGRES.declare(chart, { backup });
+  const pod = await start(run, POSTGRES, backup);
+  await POSTGRES.store(pod, WORD);
   await pod.backUpSuccessfully();
 
   const refill = `BEGIN; TRUNCATE words; INSERT INTO words VALUES ('${WORD}'); SELECT pg_sleep(2); COMMIT;`;
@@ -168,7 +101,7 @@ async function failsBesideImport(run: Run): Promise<void> {
 }
 
 export const PVC_BACKUP_CASES: readonly Case[] = [
-  ...SERVERS.flatMap((server) => [
+  ...DATA_SERVERS.flatMap((server) => [
     {
       title: `${server.name}: the backup PVC keeps the last good backup after a lost disk`,
       image: server.image,
@@ -182,7 +115,7 @@ export const PVC_BACKUP_CASES: readonly Case[] = [
   ]),
   {
     title: 'Postgres: the backup PVC gets a dump with a wrongly empty table, and then the last step fails',
-    image: IMAGES.postgres,
+    image: POSTGRES.image,
     test: failsBesideImport,
   },
 ];

@@ -21,6 +21,7 @@ import { PVC_BACKUP_CASES } from './pvc-backups';
 import { CLOCK_CASES } from './redis-clock';
 import { HAND_OVER_CASES } from './redis-hand-over';
 import { RECOVERY_CASES } from './redis-recovery';
+import { REPEATED_COPY_CASES } from './repeated-copies';
 import { runTool } from '../../harness/build/cached-folder';
 import { RunInside, thisCommand } from '../../harness/process/inside';
 import { isSelected, selectTests, shared, slowTest } from '../../harness/slow-test';
@@ -33,6 +34,7 @@ const CASES: readonly Case[] = [
   ...GUARD_CASES,
   ...MIGRATION_CASES,
   ...PVC_BACKUP_CASES,
+  ...REPEATED_COPY_CASES,
   ...IMAGE_CASES,
   ...MEMBER_CASES,
   ...STOP_CASES,

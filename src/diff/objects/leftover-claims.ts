@@ -70,7 +70,7 @@ function judgeRemovedServer(set: SetView): Classification | undefined {
 /** The leftover PVC may have the only copy of what clients wrote during the earlier attempt. */
 function withAdviceOnDiscarding(set: SetView, verdict: Classification): Classification {
   const advice = isCopy(set)
-    ? 'and copies nothing, so it lacks later writes to the old server; ' +
+    ? 'and copies nothing, so it waits or lacks later writes to the old server; ' +
       'discard that copy only if clients never wrote to the new server, and the old server still has all data'
     : 'and does not load restoreFrom; delete the PVC only if you no longer need its data';
   return { ...verdict, message: `${verdict.message} ${advice}`, page: isCopy(set) ? DISCARD_A_COPY : RESTORE_FROM };

@@ -21,6 +21,9 @@ export function restoreName(set: string): string {
 /** The container of that Deployment that dumps the source of `RestoreSource.fromServer()`. */
 export const COPY_CONTAINER = 'copy';
 
+/** Environment variable of that container and of the server container: it is set if the copy has `allowWriters`. */
+export const ALLOW_WRITERS_ENV = 'ALLOW_WRITERS';
+
 /** The port at which the pod of `restoreFrom` serves the data to the members. */
 export const TRANSFER_PORT = 8080;
 

@@ -415,7 +415,8 @@ function withDefaults(props: AnyServerProps, { registry, storageClassName }: Def
 
 /** The files of assets/ that a server with `restoreFrom` needs besides its own. */
 function restoreScripts({ restoreFrom }: AnyServerProps, { sourceScript }: ServerDefinition): string[] {
-  const ofCopy = restoreFrom?._source.server && sourceScript ? ['restore/copy.sh', 'restore/get.sh', sourceScript] : [];
+  const isCopy = restoreFrom?._source.server && sourceScript;
+  const ofCopy = isCopy ? ['restore/copy.sh', 'restore/earlier-copy.sh', 'restore/get.sh', sourceScript] : [];
   // A pod of 0.14.0 that has no receipt runs restore-transfer.sh until it restarts.
   return ['common/restore-transfer.sh', 'restore/restore-once.sh', ...ofCopy];
 }

@@ -35,7 +35,7 @@ function discardCopy({ context }: BackupFixture): Promise<string> {
 }
 
 function repeatsMove(id: string, subject: Subject): Scenario {
-  const description = `a move of ${subject.title} is reverted and repeated; diff stops the second attempt, which would lack a later write, until the copy is discarded as the guide says`;
+  const description = `a move of ${subject.title} is reverted and repeated; diff reports the second attempt, which would lack a later write, and the server waits until the copy is discarded as the guide says`;
   return scenario(`second-move-${id}`, subject, description, async (fixture, s3) => {
     const old = new BackupFixture(await otherNamespace(fixture.context, 'old'), subject, s3);
     await old.start();
@@ -48,8 +48,8 @@ function repeatsMove(id: string, subject: Subject): Scenario {
     await old.write('second');
 
     await assertVerdicts(fixture, move, 'diff-claim-exists');
-    await fixture.start(move);
-    await fixture.assertWords('first');
+    await fixture.apply(move);
+    await fixture.whenServerSays(/has the copy of an earlier attempt/);
     await fixture.remove();
 
     await discardCopy(fixture);

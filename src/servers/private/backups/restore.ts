@@ -1,3 +1,4 @@
+import * as kplus from 'cdk8s-plus-28';
 import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
 import { withBucketDownload } from './bucket-steps';
 import { addRecovery, hasRecovery } from './recovery';
@@ -5,7 +6,7 @@ import { recoveryProblems } from './recovery-problems';
 import { type Receipt, addReceipt } from './restore-receipt';
 import { restoreScratchOf, withScratchClaim } from './scratch-claim';
 import { type CopyMethod, copyContainer } from './server-copy';
-import { FETCH_CONTAINER, TRANSFER_PORT, restoreName } from '../../../model/identity/backups';
+import { ALLOW_WRITERS_ENV, FETCH_CONTAINER, TRANSFER_PORT, restoreName } from '../../../model/identity/backups';
 import type * as kube from '../../../workload/values/kubernetes';
 import type { ScratchClaim } from '../../backup';
 import type { RestoreSource } from '../../restore-source';
@@ -49,6 +50,10 @@ export function addRestore(set: ServerSet, method: RestoreMethod): void {
     addFetch(set, method, receipt);
   }
   if (!source || !receipt) return;
+  // The variable is in the pod template, so that removing the option restarts a server that has the data of a trial.
+  if (source.server?.allowWriters) {
+    set.workload.containers[0].env.addVariable(ALLOW_WRITERS_ENV, kplus.EnvValue.fromValue('allowed'));
+  }
   addDeployment(set, servingTemplate(set, source, method, receipt, scratch));
   // The pod asks DNS whether a member is ready.
   networkOf(set).addHelper('restore', { destinations: destinationsOf(set, source), resolvesNames: true });

@@ -1,6 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
 import { sourceVersionCheck } from './copy-warnings';
-import { COPY_CONTAINER } from '../../../model/identity/backups';
+import { ALLOW_WRITERS_ENV, COPY_CONTAINER } from '../../../model/identity/backups';
 import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { SourceServerOptions } from '../../restore-source';
 import { environment, script } from '../containers';
@@ -50,7 +50,7 @@ export function copyContainer(
       SOURCE_DATABASES: databases && set.literal(databases.join('\n')),
       SOURCE_TLS: tls ? 'required' : undefined,
       SOURCE_CA: ca ? `${SOURCE_TLS}/ca.crt` : undefined,
-      ALLOW_WRITERS: allowWriters ? 'allowed' : undefined,
+      [ALLOW_WRITERS_ENV]: allowWriters ? 'allowed' : undefined,
     }),
     volumeMounts: [...set.mounts.scripts, ...(ca ? [{ path: SOURCE_TLS, volume: ca, readOnly: true }] : [])],
   };

@@ -1,0 +1,41 @@
+import { mkdirSync, symlinkSync } from 'fs';
+import { join } from 'path';
+import type { LocalImage } from './member';
+import { cachedFolder, runTool } from '../../harness/build/cached-folder';
+import { LocalPod } from '../../harness/pod/local-pod';
+import { containersIn } from '../../harness/pod/rendered';
+import type { RunningProcess } from '../../harness/process/processes';
+import type { Run } from '../../harness/process/run';
+import { NOT_ROOT } from '../../linter/settings/postgres';
+
+/** The programs of the helper images that this machine may lack. */
+function helperPrograms(): string {
+  const busybox = runTool('which', 'busybox').trim();
+  return cachedFolder('restore-programs', busybox, (folder) => {
+    mkdirSync(folder, { recursive: true });
+    symlinkSync(busybox, join(folder, 'httpd'));
+  });
+}
+
+/** The pod of the Deployment `db-restore`. It sees no ready member, because there is no cluster DNS to ask. */
+export class RestorePod extends LocalPod {
+  private running: RunningProcess[] = [];
+
+  /** @param image the image of the server, whose programs make a copy */
+  public constructor(run: Run, image: LocalImage) {
+    super(run, 'db-restore', { programs: `${image.install()}:${helperPrograms()}`, asUser: NOT_ROOT });
+    this.write('bin/nslookup', '#!/bin/sh\n');
+  }
+
+  /** Replaces the pod with that of these objects. */
+  public async replace(objects: readonly any[]): Promise<void> {
+    await this.stop();
+    const own = objects.filter(({ kind }) => kind === 'Deployment' || kind === 'ConfigMap');
+    this.apply(own);
+    this.running = containersIn(own).map((container) => this.startContainer(container));
+  }
+
+  public async stop(): Promise<void> {
+    for (const container of this.running.splice(0)) await container.stop();
+  }
+}
