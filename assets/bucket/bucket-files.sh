@@ -148,11 +148,16 @@ verdicts() {
     END {
       for (i = count; i > 0; i--) {
         if (writer[i] != own) { verdict[i] = "foreign"; continue }
+        # Only the time in a name has a capital T.
+        day = substr(name[i], 1, index(name[i], "T"))
+        is_last_of_recent_day = day != newer_day && ++days <= keep + 0
+        newer_day = day
         if (++seen <= keep + 0 || name[i] == new) verdict[i] = "recent"
         else if (name[i] in is_verified && !has_verified) verdict[i] = "verified"
         else if (name[i] in is_skipped) verdict[i] = "skipped"
         else if (size[i] > 2 * largest) verdict[i] = "large"
         else if (!(name[i] in has_empty_tables) && !has_clean) verdict[i] = "clean"
+        else if (is_last_of_recent_day) verdict[i] = "daily"
         else verdict[i] = "outdated"
         if (!(name[i] in has_empty_tables)) has_clean = 1
         if (name[i] in is_verified) has_verified = 1

@@ -148,6 +148,7 @@ prune() {
   verdicts "$listing" "$new" "$1" | while read -r verdict name; do
     case $verdict in
       recent) echo "$name" ;;
+      daily) echo "$name stays, since it is the last backup of its day." ;;
       verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
       clean) echo "$name stays, since all newer backups have tables that a migration changed during the dump." ;;
       skipped) echo "$name stays, since it is the last backup before the server's data was replaced. Delete it if you do not need its writes." ;;

@@ -4,15 +4,20 @@ set -eu
 . /scripts/flush.sh
 cd "$(dirname "$BACKUP_FILE")"
 
+# Room for the small files beside a backup.
+SPARE_BYTES=65536
+
 # A server whose dump runs without a shell has its own script for what wait-for-login.sh does in a copy of the namespace.
 check_backup() {
   [ ! -e /scripts/check-backup.sh ] || /scripts/check-backup.sh
 }
 
-# Removes the incomplete files of failed runs, which would otherwise fill the disk.
+# clean [SERVER EXTENSION KEEP]: removes the incomplete files of failed runs, which would otherwise fill the disk, and makes room for the dump.
 clean() {
+  incomplete_size=$(largest_size .incomplete-*)
   rm -rf .incomplete-*
   check_backup
+  [ $# -eq 0 ] || make_room "$@"
 }
 
 # commit SERVER EXTENSION: a backup gets its name only when all of it is on the disk. The name has the time at which the dump began, so that
@@ -43,12 +48,16 @@ commit() {
   flush .
 }
 
+# largest_size FILE...: prints the size in bytes of the largest of these files, or 0 if none exists.
+largest_size() {
+  { echo 0 && stat -L -c %s "$@" 2> /dev/null; } | sort -n | tail -n 1
+}
+
 # is_large BACKUP NEWER...: succeeds if the backup is more than twice as large as each newer backup.
 is_large() {
   size=$(stat -c %s "$1")
   shift
-  largest=$(stat -c %s "$@" | sort -n | tail -n 1)
-  [ "$size" -gt $((2 * largest)) ]
+  [ "$size" -gt $((2 * $(largest_size "$@"))) ]
 }
 
 # newest_clean BACKUP...: prints the last of the backups that no migration has affected.
@@ -70,27 +79,78 @@ is_last_clean_of_origin() {
   [ $# -gt 0 ] && is_last_of_origin "$candidate" "$1"
 }
 
-# prune SERVER EXTENSION KEEP: deletes old backups. Files whose names do not match those of this server's backups are never deleted.
-prune() {
+# is_last_of_recent_day BACKUP NEWER...: frequent backups would otherwise replace all good ones within hours. Only the time in a name has a
+# capital T.
+is_last_of_recent_day() {
+  [ "${1%T*}" != "${2%T*}" ] && [ "$(printf '%s\n' "$@" | cut -d T -f 1 | uniq | wc -l)" -le "$keep" ]
+}
+
+# verdicts SERVER EXTENSION KEEP: prints a line "VERDICT NAME" for each backup, the oldest first. prune() has the meaning of the verdicts.
+# Files whose names do not match those of this server's backups are left out, so they are never deleted.
+verdicts() {
   keep=$3
   set -- "$1"-????????T??????Z."$2"
+  [ -e "$1" ] || return 0
   last_clean=$(newest_clean "$@")
-  while [ $# -gt "$keep" ]; do
+  while [ $# -gt 0 ]; do
+    if [ $# -le "$keep" ] || [ "$1" = "$(readlink latest)" ]; then
+      verdict=recent
     # A server that has lost its data still makes successful, small backups, which would otherwise replace all good backups.
-    if is_large "$@"; then
-      echo "$1 stays, since all newer backups have less than half its size. Delete it if no data was lost."
+    elif is_large "$@"; then
+      verdict=large
     elif is_last_of_origin "$1" "$2"; then
-      echo "$1 stays, since the next backup is of another database, as after a lost disk. Delete it if no data was lost."
+      verdict=origin
     elif [ "$1" = "$last_clean" ]; then
-      echo "$1 stays, since all newer backups have tables that a migration changed during the dump."
+      verdict=clean
     elif is_last_clean_of_origin "$@"; then
-      echo "$1 stays, since all newer backups of its database have tables that a migration changed. Delete it if no data was lost."
-    elif [ "$1" != "$(readlink latest)" ]; then
-      rm -f "$1" "$1.origin" "$1.empty-tables" "$1".dump-[12]
+      verdict=clean-of-origin
+    elif is_last_of_recent_day "$@"; then
+      verdict=daily
+    else
+      verdict=outdated
     fi
+    echo "$verdict $1"
     shift
   done
-  printf '%s\n' "$@"
+}
+
+# delete BACKUP
+delete() {
+  rm -f "$1" "$1.origin" "$1.empty-tables" "$1".dump-[12]
+}
+
+# make_room SERVER EXTENSION KEEP: a PVC that was sized for KEEP backups may lack the room for those of earlier days, so only these give way.
+# The dump may have grown or be repeated, so it gets twice the size of the last one, or of one that has filled the disk. Some file systems
+# report freed space late, so the sizes of the deleted files are counted instead.
+make_room() {
+  last_size=$(largest_size latest)
+  needed=$((2 * (last_size > incomplete_size ? last_size : incomplete_size) + SPARE_BYTES))
+  free=$(($(df -Pk . | awk 'END { print $4 }') * 1024))
+  [ "$free" -lt "$needed" ] || return 0
+  for name in $(verdicts "$@" | sed -n 's/^daily //p'); do
+    [ "$free" -lt "$needed" ] || break
+    # The link "verified" would keep the file's space.
+    [ "$(stat -c %h "$name")" = 1 ] || continue
+    free=$((free + $(largest_size "$name") + $(largest_size "$name.dump-1") + $(largest_size "$name.dump-2")))
+    delete "$name"
+    echo "Deleted $name, the last backup of its day, because the PVC lacks the room for the next dump. To keep such backups, raise backup.storage."
+  done
+}
+
+# prune SERVER EXTENSION KEEP: deletes outdated backups, and prints the remaining ones.
+prune() {
+  verdicts=$(verdicts "$@")
+  echo "$verdicts" | while read -r verdict name; do
+    case $verdict in
+      recent) echo "$name" ;;
+      daily) echo "$name stays, since it is the last backup of its day." ;;
+      large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
+      origin) echo "$name stays, since the next backup is of another database, as after a lost disk. Delete it if no data was lost." ;;
+      clean) echo "$name stays, since all newer backups have tables that a migration changed during the dump." ;;
+      clean-of-origin) echo "$name stays, since all newer backups of its database have tables that a migration changed. Delete it if no data was lost." ;;
+      outdated) delete "$name" ;;
+    esac
+  done
   [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
 }
 

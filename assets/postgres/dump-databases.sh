@@ -177,17 +177,19 @@ append_database() {
   for ((attempt = 1; ; attempt++)); do
     attempt_database "$1"
     [ "$outcome" != complete ] || break
-    truncate -s "$size" "$1"
     if [ "$outcome" = stopped ]; then
       echo "Restarting the dump of the database $PGDATABASE, because a migration has changed these tables: ${changed//$'\n'/, }." >&2
     elif is_dropped; then
       echo "The database $PGDATABASE is left out, because it has been dropped." >&2
+      truncate -s "$size" "$1"
       outcome=dropped && break
     elif [[ $outcome != failed && $attempt -lt $MOST_ATTEMPTS ]]; then
       echo "Restarting the dump of the database $PGDATABASE, because a migration may have caused the error above." >&2
     else
+      # The file keeps its size, which tells backup-files.sh how much room the next attempt needs.
       outcome=failed && break
     fi
+    truncate -s "$size" "$1"
     [ "$outcome" = unlocked ] || wait_for_migration
   done
   [ "$outcome" != complete ] || append_omissions "$1"

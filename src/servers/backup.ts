@@ -112,6 +112,7 @@ export interface BackupOptions extends HelperPodOptions {
    * Size of the PVC that stores the backups.
    *
    * The PVC needs room for `keep` + 1 backups, and for at least three. With `verify`, allow room for one more.
+   * With several backups a day, allow room for `keep` more. Otherwise those of earlier days are deleted to make room.
    *
    * If schema changes can overlap the backups of a SQL server, allow room for 2 × (`keep` + 1) backups, because an
    * earlier dump can stay beside its repeat. If they never stop, allow 3 × (`keep` + 1). Old backups are deleted only
@@ -152,8 +153,9 @@ export interface BackupOptions extends HelperPodOptions {
   /**
    * Number of backups to keep in the bucket and on the PVC. Must be an integer of at least 1.
    *
-   * Older backups are deleted after a new one has been stored, except those that may have data that the newer ones
-   * lack. See docs/reference/backups-and-restores.md#older-backups-that-are-kept.
+   * The last backup of each of the newest `keep` days also stays. Older backups are deleted after a new one has been
+   * stored, except those that may have data that the newer ones lack.
+   * See docs/reference/backups-and-restores.md#older-backups-that-are-kept.
    *
    * @default 7
    */

@@ -36,6 +36,12 @@ describe('pruning the backups in a bucket', () => {
     ).toEqual([backup(1), backup(2)]);
   });
 
+  test('keeps the last backup of each of the newest days, however many backups a day has', () => {
+    const at = (day: number, hour: number) => backup(day).replace('T00', `T${hour}`);
+    const files = [at(1, 23), at(2, 22), at(2, 23), at(5, 10), at(5, 11), at(5, 12)];
+    expect(deleted(files, at(5, 12), 2)).toEqual([at(1, 23), at(2, 22), at(5, 10)]);
+  });
+
   test("keeps files whose names are not those of this server's backups", () => {
     const others = [
       'notes.txt',

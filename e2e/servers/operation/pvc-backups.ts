@@ -1,13 +1,15 @@
 import { deepStrictEqual, match, ok, strictEqual } from 'assert';
-import { existsSync, readFileSync, readdirSync, readlinkSync } from 'fs';
+import { existsSync, readFileSync, readdirSync, readlinkSync, rmSync } from 'fs';
 import { setTimeout } from 'timers/promises';
 import { gunzipSync } from 'zlib';
 import { Chart, Cron, Duration, Size } from 'cdk8s';
 import type { Case } from './case';
 import { DATA_SERVERS, type DataServer, POSTGRES, untilSleeping } from './data-servers';
 import { Member } from './member';
+import { sql } from './postgres-members';
 import { startAll } from './redis-members';
 import type { BackupOptions } from '../../../src';
+import { runTool } from '../../harness/build/cached-folder';
 import { commandOf, containersIn, render } from '../../harness/pod/rendered';
 import { succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
@@ -71,6 +73,51 @@ async function keepsLastGoodBackup(run: Run, server: DataServer): Promise<void> 
   deepStrictEqual(pod.backupsWithWord, [true, false]);
 }
 
+/** Makes a backup while the pod's clock shows this hour, such as `20200103T23`. Returns the log. */
+async function backUpAt(pod: BackedUpMember, hour: string): Promise<string> {
+  const now = hour.replace('T', ' ');
+  pod.write('bin/date', `#!/bin/sh\n[ "$*" != +%s ] || set -- -u -d '${now}' +%s\nexec /bin/date "$@"\n`);
+  return pod.backUpSuccessfully().finally(() => rmSync(pod.file('bin/date')));
+}
+
+async function keepsEarlierDays(run: Run): Promise<void> {
+  const pod = await start(run, POSTGRES, { ...BACKUP, schedule: Cron.hourly(), keep: 2 });
+  await POSTGRES.store(pod, WORD);
+  await backUpAt(pod, '20200103T23');
+  await sql(pod, 'DELETE FROM words');
+  for (const hour of ['20200104T00', '20200104T01']) await backUpAt(pod, hour);
+  match(await backUpAt(pod, '20200104T02'), /db-20200103T230000Z.sql.gz stays, since it is the last backup of its day/);
+  deepStrictEqual(pod.backupsWithWord, [true, false, false]);
+}
+
+async function makesRoom(run: Run): Promise<void> {
+  const pod = await start(run, POSTGRES, { ...BACKUP, schedule: Cron.hourly(), keep: 3 });
+  const folder = pod.file('backup');
+  // Each backup has about 1.07 MiB, so there is room for six.
+  runTool('mount', '-t', 'tmpfs', '-o', 'size=7m', 'tmpfs', folder);
+  const times = () => readdirSync(folder).flatMap((name) => /^db-(2020\d+T\d\d).*gz$/.exec(name)?.[1] ?? []).sort();
+  const addMegabytes = (count: number) =>
+    sql(pod, `INSERT INTO noise SELECT md5(random()::text) FROM generate_series(1, ${60_000 * count})`);
+  try {
+    await sql(pod, 'CREATE TABLE noise (text text)');
+    await addMegabytes(1);
+    for (const time of ['20200101T23', '20200102T23', '20200103T21', '20200103T22', '20200103T23']) {
+      await backUpAt(pod, time);
+    }
+    deepStrictEqual(times(), ['20200101T23', '20200102T23', '20200103T21', '20200103T22', '20200103T23']);
+    match(await backUpAt(pod, '20200104T00'), /Deleted db-20200101T230000Z.sql.gz, the last backup of its day/);
+    deepStrictEqual(times(), ['20200102T23', '20200103T22', '20200103T23', '20200104T00']);
+
+    // The first attempt fills the disk. Even then, the newest three stay.
+    await addMegabytes(2);
+    strictEqual((await pod.backUp()).step, 'dump');
+    match(await pod.backUpSuccessfully(), /Deleted db-20200102T230000Z.sql.gz/);
+    deepStrictEqual(times(), ['20200103T23', '20200104T00']);
+  } finally {
+    runTool('umount', '--lazy', folder);
+  }
+}
+
 async function backsUpWithoutOrigin(run: Run, server: DataServer): Promise<void> {
   const pod = await start(run, server);
   await server.store(pod, WORD);
@@ -113,6 +160,16 @@ export const PVC_BACKUP_CASES: readonly Case[] = [
       test: (run: Run) => backsUpWithoutOrigin(run, server),
     },
   ]),
+  {
+    title: "Postgres: the backup PVC keeps yesterday's last backup beside hourly ones",
+    image: POSTGRES.image,
+    test: keepsEarlierDays,
+  },
+  {
+    title: 'Postgres: the backup PVC gives up the backups of earlier days, oldest first, when it lacks the room',
+    image: POSTGRES.image,
+    test: makesRoom,
+  },
   {
     title: 'Postgres: the backup PVC gets a dump with a wrongly empty table, and then the last step fails',
     image: POSTGRES.image,

@@ -38,6 +38,20 @@ export const CASES: Record<string, (fixture: RecoveryFixture) => Promise<void>> 
     ok(fixture.files.includes(onlyCopy), 'the only backup with the word "second" is deleted');
   },
 
+  "yesterday's last backup outlasts hourly backups of damaged data": async (fixture) => {
+    fixture.apply({ keep: 2 });
+    const made = await writeAndBackUp(fixture, 'first');
+    const ofYesterday = made.replace(/\d{8}T/, '20200101T');
+    fixture.store.objects.set(`prod/db/${ofYesterday}`, fixture.store.objects.get(`prod/db/${made}`)!);
+    await fixture.server.sql('postgres', "UPDATE words SET word = 'damaged'");
+    for (let count = 0; count < 2; count++) await writeAndBackUp(fixture, 'later');
+    ok(!fixture.files.includes(made), 'the backups of the same day are not pruned');
+
+    fixture.apply({ rollBackTo: { file: ofYesterday } });
+    await fixture.restart();
+    await fixture.assertWords('first');
+  },
+
   'a forgotten restoreFrom stays used although a lifecycle rule expires old files': async (fixture) => {
     await writeAndBackUp(fixture, 'first');
     // The source is the backup of another server, to which the lifecycle rule does not apply.

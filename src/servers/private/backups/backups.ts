@@ -129,15 +129,16 @@ function backupSteps(
     volumeMounts: [...set.mounts.scripts, ...ca, ...(dump.volumeMounts ?? []), ...(origin ? notes : [])],
   };
 
+  const retention = [set.name, extension, `${keep}`];
   const make = [
-    ...(claim || !bucket ? [files('clean')] : []),
+    ...(claim ? [files('clean', ...retention)] : []),
     // origin.sh stores an ID in the database. It runs before the dump, which must contain that ID.
     ...(origin && (claim || bucket) ? [originStep(set, origin, client)] : []),
     writing({ name: 'dump', task: 'data', ...client }),
     files('commit', set.name, extension),
     ...(upload ? [reading({ name: 'upload', task: 'data', ...upload })] : []),
   ];
-  const prune = files(PRUNE, set.name, extension, `${keep}`);
+  const prune = files(PRUNE, ...retention);
   const asLast = (step: HelperStep) => (mayRepeatDump ? failingOnEmptyTables(set, step) : step);
   if (!bucket) return [...make, asLast(prune)];
 
