@@ -2,6 +2,7 @@
 # The steps of a backup that run before and after the server's own backup tool, which writes $BACKUP_FILE.
 set -eu
 . /scripts/flush.sh
+. /scripts/pvc-origins.sh
 cd "$(dirname "$BACKUP_FILE")"
 
 # Room for the small files beside a backup.
@@ -151,6 +152,9 @@ prune() {
       outdated) delete "$name" ;;
     esac
   done
+  store_accepted_origin
+  doubt=$(doubt_about_latest)
+  [ -z "$doubt" ] || echo "Warning: $doubt"
   [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
 }
 

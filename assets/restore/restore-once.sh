@@ -52,12 +52,25 @@ watch_members() {
   done
 }
 
+# Prints why the newest backup on a PVC is not served, or nothing. A file that the user has named is always served.
+doubt_about_file() (
+  [ "${BACKUP_FILE##*/}" = latest ] && [ -L "$BACKUP_FILE" ] || return 0
+  . /scripts/pvc-origins.sh
+  cd "$(dirname "$BACKUP_FILE")"
+  doubt_about_latest
+)
+
 # serve PORT
 serve() {
   . /scripts/volume-lock.sh
   lock_volume "$(dirname "$RECEIPT")"
+  # httpd passes this variable on to answer().
+  DOUBT=$(doubt_about_file)
+  export DOUBT
   if [ -n "${ON_DEMAND:-}" ]; then
     echo "Serving the copy when a member with an empty disk asks for it."
+  elif [ -n "$DOUBT" ]; then
+    echo "$DOUBT"
   elif [ -s "$BACKUP_FILE" ]; then
     # The link is resolved once, so that a newer backup does not replace the file in the middle of a download.
     BACKUP_FILE=$(readlink -f "$BACKUP_FILE")
@@ -107,6 +120,8 @@ answer() {
     echo "done"
   elif [ "$1" = keep ] && may_keep; then
     echo "done"
+  elif [ -n "${DOUBT:-}" ]; then
+    echo "wait The newest backup is not loaded, and the server waits. $DOUBT"
   elif [ -s "$BACKUP_FILE" ]; then
     echo ready
   elif [ -n "${ON_DEMAND:-}" ]; then

@@ -14,7 +14,7 @@ See node_modules/cdk8s-stateful/docs/guides/backups.md#when-the-newest-backup-is
   fi
 }
 
-# Runs after a trial has passed and is recorded. bucket.sh writes /notes/warning if a restore would wait.
+# Runs after a trial has passed and is recorded. bucket.sh and trial-pvc.sh write /notes/warning if a restore would wait.
 fail_if_noted() {
   reasons=$(cat /notes/overdue /notes/warning 2> /dev/null) || true
   [ -n "$reasons" ] || return 0

@@ -2,6 +2,7 @@
 # The steps of a trial restore that use the PVC of the backups.
 set -eu
 . /scripts/overdue.sh
+. /scripts/pvc-origins.sh
 cd /backup
 
 fetch() {
@@ -11,14 +12,14 @@ fetch() {
   fi
   name=$(readlink latest)
   note_if_overdue "$name"
+  doubt_about_latest > /notes/warning
   echo "Copying $name."
   cp "$name" "$BACKUP_FILE"
   echo "$name" > /notes/name
 }
 
 # Gives the backup the hard link "verified", which keeps the file after pruning and takes no extra space until then.
-record() {
-  name=$(cat /notes/name)
+mark_as_verified() {
   rm -f .verified
   if ln "$name" .verified; then
     # mv fails if both names are links to the same file, which happens after a second trial restore of the same backup.
@@ -28,6 +29,13 @@ record() {
   else
     echo "Warning: this backup cannot be kept under the name verified, for the reason above."
   fi
+}
+
+# The backup of a server that has started empty must not take the name "verified" from that of the lost data.
+record() {
+  name=$(cat /notes/name)
+  store_accepted_origin
+  [ -s /notes/warning ] || mark_as_verified
   echo "$name has passed the trial restore."
   fail_if_noted
 }

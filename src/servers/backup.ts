@@ -141,6 +141,16 @@ export interface BackupOptions extends HelperPodOptions {
   readonly verifyPod?: HelperPodOptions;
 
   /**
+   * Accepts the backups on the PVC that a server has made since it started empty, or was filled with other data.
+   *
+   * Until then, trial restores from the PVC fail, and `RestoreSource.fromClaim()` waits for the name of a file. Their
+   * logs give the value, such as `'1a2b3c4d'`. The next backup stores it on the PVC, and you can then remove it.
+   *
+   * @default - only the origin of the oldest backup on the PVC is trusted
+   */
+  readonly acceptOrigin?: string;
+
+  /**
    * Size of a temporary PVC that backup pods use instead of the node's disk.
    *
    * The PVC holds a backup until it is uploaded to `bucket`. A trial restore needs room for both the backup and the

@@ -242,6 +242,8 @@ describe('invalid options for a bucket', () => {
     ],
     ['starts a trial restore every minute', { bucket: s3(), verify: Cron.schedule({ weekDay: '0' }) }],
     ['expected a cdk8s Cron', { bucket: s3(), verify: true as any }],
+    ['this applies only to the backups on a PVC', { bucket: s3(), acceptOrigin: '1a2b3c4d' }],
+    ['"latest" is not the origin of a backup', { storage: Size.gibibytes(1), acceptOrigin: 'latest' }],
     ['these options have no effect, because verify is not set', { bucket: s3(), verifyPod: {} }],
     ['expected a cdk8s Size', { bucket: s3(), scratchStorage: '1Gi' as any }],
   ])('the synth fails with a message that contains: %s', (message, backup) => {

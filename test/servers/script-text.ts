@@ -3,8 +3,8 @@ import { join } from 'path';
 
 const ASSETS = join(__dirname, '../../assets');
 
-/** The text of a script of assets/, changed so that it finds flush.sh and messages.sh outside of a pod. */
+/** The text of a script of assets/, changed so that it finds the scripts of assets/common outside of a pod. */
 export function scriptOutsidePod(path: string): string {
   const text = readFileSync(join(ASSETS, path), 'utf8');
-  return text.replace(/\/scripts\/(flush\.sh|messages\.sh)/g, (_, name) => `'${join(ASSETS, 'common', name)}'`);
+  return text.replace(/\/scripts\/((?:flush|messages|pvc-origins)\.sh)/g, (_, name) => `'${join(ASSETS, 'common', name)}'`);
 }

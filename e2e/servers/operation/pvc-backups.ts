@@ -1,5 +1,5 @@
 import { deepStrictEqual, match, ok, strictEqual } from 'assert';
-import { existsSync, readFileSync, readdirSync, readlinkSync, rmSync } from 'fs';
+import { existsSync, readFileSync, readdirSync, readlinkSync, rmSync, symlinkSync } from 'fs';
 import { setTimeout } from 'timers/promises';
 import { gunzipSync } from 'zlib';
 import { Chart, Cron, Duration, Size } from 'cdk8s';
@@ -8,27 +8,49 @@ import { DATA_SERVERS, type DataServer, POSTGRES, untilSleeping } from './data-s
 import { Member } from './member';
 import { sql } from './postgres-members';
 import { startAll } from './redis-members';
-import type { BackupOptions } from '../../../src';
+import { RestorePod } from './restore-pod';
+import { type BackupOptions, RestoreSource } from '../../../src';
 import { runTool } from '../../harness/build/cached-folder';
-import { commandOf, containersIn, render } from '../../harness/pod/rendered';
+import { type RenderedContainer, type Variables, commandOf, containersIn, render } from '../../harness/pod/rendered';
 import { succeeded } from '../../harness/process/execute';
 import type { Run } from '../../harness/process/run';
+import { waitFor } from '../../harness/process/wait';
 
 const BACKUP = { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1), keep: 1 };
 const WORD = 'irreplaceable';
 
-/** A member, and the pods of its CronJob `db-backup`. */
+/** The last container that has run, its exit code, and the logs of all. */
+interface JobResult {
+  readonly step: string;
+  readonly exitCode: number;
+  readonly log: string;
+}
+
+/** A member, and the pods of its CronJobs. */
 class BackedUpMember extends Member {
   /** Runs the containers of a backup in their order, until one fails. */
-  public async backUp(): Promise<{ step: string; exitCode: number; log: string }> {
+  public async backUp(): Promise<JobResult> {
     // The name of a backup has whole seconds.
     await setTimeout(1000);
+    return this.runSteps(this.stepsOf('db-backup'));
+  }
+
+  /** Runs the containers of a trial restore that use the PVC, as if the backup had loaded. */
+  public tryNewest(): Promise<JobResult> {
+    const steps = this.stepsOf('db-verify').filter(({ name }) => name !== 'restore');
+    return this.runSteps(steps, { BACKUP_FILE: this.file('notes/backup') });
+  }
+
+  private stepsOf(cronJob: string): RenderedContainer[] {
+    return containersIn(this.objects.filter(({ kind, metadata }) => kind === 'CronJob' && metadata.name === cronJob));
+  }
+
+  private async runSteps(containers: readonly RenderedContainer[], variables?: Variables): Promise<JobResult> {
     this.loseDisk('/notes');
-    const cronJob = this.objects.find(({ kind, metadata }) => kind === 'CronJob' && metadata.name === 'db-backup');
     const result = { step: '', exitCode: 0, log: '' };
-    for (const container of containersIn([cronJob])) {
+    for (const container of containers) {
       const withExitCode = ['sh', '-c', '"$@" 2>&1; code=$?; echo; echo $code', 'sh', ...commandOf(container)];
-      const lines = succeeded(await this.exec(withExitCode, { container })).split('\n');
+      const lines = succeeded(await this.exec(withExitCode, { container, variables })).split('\n');
       Object.assign(result, { step: container.name, exitCode: Number(lines.pop()) });
       result.log += lines.join('\n');
       if (result.exitCode !== 0) break;
@@ -71,6 +93,74 @@ async function keepsLastGoodBackup(run: Run, server: DataServer): Promise<void> 
   await pod.backUpSuccessfully();
   match(await pod.backUpSuccessfully(), /stays, since the next backup is of another database/);
   deepStrictEqual(pod.backupsWithWord, [true, false]);
+}
+
+/** Makes a backup with WORD that passes its trial, loses the disk, and makes a backup of the empty server. */
+async function backUpAfterLostDisk(run: Run, server: DataServer): Promise<BackedUpMember> {
+  const pod = await start(run, server);
+  await server.store(pod, WORD);
+  await pod.backUpSuccessfully();
+  strictEqual((await pod.tryNewest()).exitCode, 0);
+  await server.stop(pod);
+  pod.loseDisk(server.volume);
+  await startAll([pod]);
+  await pod.backUpSuccessfully();
+  return pod;
+}
+
+/** Gives the server an empty disk and `restoreFrom`, and returns the log of its init container once that ends or waits. */
+async function fetchFromClaim(run: Run, server: DataServer, pod: Member, file?: string): Promise<string> {
+  await server.stop(pod);
+  pod.loseDisk(server.volume);
+  const restoreFrom = RestoreSource.fromClaim('db-backup', file);
+  const objects = render((chart) => server.declare(chart, { backup: BACKUP, restoreFrom }));
+  const restorePod = new RestorePod(run, server.image);
+  rmSync(restorePod.file('backup'), { recursive: true });
+  symlinkSync(pod.file('backup'), restorePod.file('backup'));
+  await restorePod.replace(objects);
+  const fetch = pod.apply(objects).startContainer(pod.container('fetch-backup'));
+  const { length } = fetch.log;
+  await waitFor('the download', 60, () => /the server waits|is on the disk/.test(fetch.log.slice(length)));
+  if (fetch.log.includes('is on the disk', length)) await fetch.ended;
+  await fetch.stop();
+  await restorePod.stop();
+  return fetch.log.slice(length);
+}
+
+async function doubtsEmptyBackup(run: Run, server: DataServer): Promise<void> {
+  const pod = await backUpAfterLostDisk(run, server);
+  const trial = await pod.tryNewest();
+  deepStrictEqual([trial.step, trial.exitCode], ['record', 1], trial.log);
+  const [, good] = /To restore the earlier data, pass '(\S+)'/.exec(trial.log)!;
+  deepStrictEqual(readFileSync(pod.file('backup/verified')), readFileSync(pod.file(`backup/${good}`)));
+
+  match(await fetchFromClaim(run, server, pod), new RegExp(`the server waits[^]*pass '${good}'`));
+  await fetchFromClaim(run, server, pod, good);
+  await startAll([pod]);
+  strictEqual(await server.words(pod), WORD);
+  await pod.backUpSuccessfully();
+  strictEqual((await pod.tryNewest()).exitCode, 0);
+}
+
+async function acceptsNewOrigin(run: Run): Promise<void> {
+  const pod = await backUpAfterLostDisk(run, POSTGRES);
+  const [, acceptOrigin] = /set acceptOrigin: '(\w+)'/.exec((await pod.tryNewest()).log) ?? [];
+  ok(acceptOrigin, 'the log of the trial names no origin');
+  pod.apply(render((chart) => POSTGRES.declare(chart, { backup: { ...BACKUP, acceptOrigin } })));
+  await POSTGRES.store(pod, 'new');
+  await pod.backUpSuccessfully();
+  strictEqual((await pod.tryNewest()).exitCode, 0);
+  deepStrictEqual(pod.backupsWithWord, [true, false]);
+
+  // The PVC remembers the accepted origin without the prop, and doubts the next one.
+  await fetchFromClaim(run, POSTGRES, pod);
+  await startAll([pod]);
+  strictEqual(await POSTGRES.words(pod), 'new');
+  await POSTGRES.stop(pod);
+  pod.loseDisk(POSTGRES.volume);
+  await startAll([pod]);
+  await pod.backUpSuccessfully();
+  strictEqual((await pod.tryNewest()).exitCode, 1);
 }
 
 /** Makes a backup while the pod's clock shows this hour, such as `20200103T23`. Returns the log. */
@@ -155,11 +245,21 @@ export const PVC_BACKUP_CASES: readonly Case[] = [
       test: (run: Run) => keepsLastGoodBackup(run, server),
     },
     {
+      title: `${server.name}: the empty backup after a lost disk fails its trial, and fromClaim() waits for a name`,
+      image: server.image,
+      test: (run: Run) => doubtsEmptyBackup(run, server),
+    },
+    {
       title: `${server.name}: the backup PVC gets a backup even if the server cannot store its origin`,
       image: server.image,
       test: (run: Run) => backsUpWithoutOrigin(run, server),
     },
   ]),
+  {
+    title: 'Postgres: the backup PVC trusts a new origin that the user has accepted',
+    image: POSTGRES.image,
+    test: acceptsNewOrigin,
+  },
   {
     title: "Postgres: the backup PVC keeps yesterday's last backup beside hourly ones",
     image: POSTGRES.image,

@@ -338,7 +338,7 @@ export class ServerSet {
     const paths = [...(this.definition.scripts ?? [])];
     if (this.props.backup) paths.push('common/backup-files.sh');
     if (this.props.restoreFrom) paths.push(...restoreScripts(this.props, this.definition));
-    if (this.props.backup || this.props.restoreFrom) paths.push('common/flush.sh');
+    if (this.props.backup || this.props.restoreFrom) paths.push('common/flush.sh', 'common/pvc-origins.sh');
     if (paths.length === 0) return [];
     if (this.definition.dataMount) paths.push('common/volume-lock.sh', `common/${NAMESPACE_GUARD_FILE}`);
     const name = `${this.name}-scripts`;

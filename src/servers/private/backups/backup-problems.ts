@@ -1,5 +1,6 @@
 import { bucketProblems } from './bucket-problems';
 import { cronProblems, scheduleProblems } from './schedule';
+import { manualPage } from '../../../text/manual';
 import type { DeclarationProblem } from '../../../workload/stages/problem';
 import type { BackupOptions } from '../../backup';
 
@@ -31,6 +32,25 @@ export function* backupProblems(name: string, backup: BackupOptions, canVerify: 
     };
   }
   yield* trialProblems(backup, canVerify);
+  yield* originProblems(backup);
+}
+
+function* originProblems({ acceptOrigin, storage }: BackupOptions): Iterable<DeclarationProblem> {
+  if (acceptOrigin === undefined) return;
+  const field = 'backup.acceptOrigin';
+  if (storage === undefined) {
+    yield {
+      field,
+      message: 'this applies only to the backups on a PVC, and storage is not set',
+      fix: `leave it out; for a bucket, see ${manualPage('guides/backups.md#when-a-restore-would-wait')}`,
+    };
+  } else if (typeof acceptOrigin !== 'string' || !/^[0-9a-f]{8}$/.test(acceptOrigin)) {
+    yield {
+      field,
+      message: `${JSON.stringify(acceptOrigin)} is not the origin of a backup`,
+      fix: "write the eight characters that the log of the trial restore gives, such as '1a2b3c4d'",
+    };
+  }
 }
 
 function* placeProblems({

@@ -20,3 +20,9 @@ export function withBackup(container: HelperStep, volume: kplus.Volume, file: st
     volumeMounts: [{ path: BACKUP_FOLDER, volume, readOnly }, ...(container.volumeMounts ?? [])],
   };
 }
+
+/** Passes `backup.acceptOrigin` to a step that uses pvc-origins.sh. */
+export function acceptingOrigin(step: HelperStep, origin?: string): HelperStep {
+  if (origin === undefined) return step;
+  return { ...step, envVariables: { ...step.envVariables, ...environment({ ACCEPTED_ORIGIN: origin }) } };
+}

@@ -2,7 +2,7 @@ import { ApiObject, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { addCronJob, beside, dumpLimits, notesMount, scratchVolume, withScratchStorage } from './backup-pod';
 import { backupProblems } from './backup-problems';
-import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
+import { BACKUP_FOLDER, acceptingOrigin, claimVolume, withBackup } from './backup-volume';
 import { BindJob } from './bind-job';
 import { BucketSteps } from './bucket-steps';
 import { failingOnEmptyTables, noRetryForEmptyTables } from './empty-tables';
@@ -109,7 +109,7 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
 function backupSteps(
   set: ServerSet,
   { dump, extension, origin, mayRepeatDump }: BackupMethod,
-  { upload, keep = 7 }: BackupOptions,
+  { upload, keep = 7, acceptOrigin }: BackupOptions,
   claim?: kplus.Volume,
   bucket?: BucketSteps,
 ): HelperStep[] {
@@ -138,7 +138,7 @@ function backupSteps(
     files('commit', set.name, extension),
     ...(upload ? [reading({ name: 'upload', task: 'data', ...upload })] : []),
   ];
-  const prune = files(PRUNE, ...retention);
+  const prune = acceptingOrigin(files(PRUNE, ...retention), acceptOrigin);
   const asLast = (step: HelperStep) => (mayRepeatDump ? failingOnEmptyTables(set, step) : step);
   if (!bucket) return [...make, asLast(prune)];
 

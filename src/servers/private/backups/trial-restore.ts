@@ -1,6 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
 import { addCronJob, beside, notesMount, scratchVolume, timeoutMinutesOf, withScratchStorage } from './backup-pod';
-import { BACKUP_FOLDER } from './backup-volume';
+import { BACKUP_FOLDER, acceptingOrigin } from './backup-volume';
 import type { BucketSteps } from './bucket-steps';
 import { withRoomForData } from './trial-room';
 import { OVERDUE_ENV, isMountedInTrial, trialRestoreName } from '../../../model/identity/backups';
@@ -73,7 +73,7 @@ function trialSteps(set: ServerSet, { file }: TrialMethod, { backup, place }: Tr
     envVariables: { ...step.envVariables, ...environment({ BACKUP_FILE: file }) },
     volumeMounts: [...(step.volumeMounts ?? []), data],
   });
-  const [fetch, record] = outerSteps(set, place, notes);
+  const [fetch, record] = outerSteps(set, { backup, place }, notes);
   // `{}` prevents the small default requests of helper pods, which withServer() would mistake for the user's.
   const resources = backup.verifyPod?.resources ?? {};
   const server = { name: SERVER, image: set.image, command: script('verify.sh'), volumeMounts: [notes], resources };
@@ -89,13 +89,13 @@ function overdueVariable(backup: BackupOptions): Record<string, kplus.EnvValue> 
 }
 
 /** The containers before and after the trial: one fetches the newest backup, and one records that it passed. */
-function outerSteps(set: ServerSet, place: Trial['place'], notes: kplus.VolumeMount): HelperStep[] {
+function outerSteps(set: ServerSet, { backup, place }: Trial, notes: kplus.VolumeMount): HelperStep[] {
   if ('bucket' in place) {
     const { bucket } = place;
     return [bucket.step('fetch', ['download_for_trial'], [notes]), bucket.step('record', ['record_trial'], [notes])];
   }
   set.addScripts('trial/trial-pvc.sh', 'trial/overdue.sh');
-  return ['fetch', 'record'].map((name) => ({
+  const steps = ['fetch', 'record'].map((name) => ({
     name,
     image: set.image,
     command: script('trial-pvc.sh', name),
@@ -105,6 +105,7 @@ function outerSteps(set: ServerSet, place: Trial['place'], notes: kplus.VolumeMo
       { path: BACKUP_FOLDER, volume: place.claim, readOnly: name === 'fetch' },
     ],
   }));
+  return steps.map((step) => acceptingOrigin(step, backup.acceptOrigin));
 }
 
 /** Copies a member's final arguments, variables and mounts to the container of the throwaway server. */
