@@ -13,6 +13,7 @@
 #                               this folder, the hash of restoreFrom, or a folder before-rollback-TIME that a rollback had set aside
 #   NAME.restored-TIME-CLUSTER  a server without data continued from the newest backup, NAME
 #   HASH.used                   the prop with this hash has been applied, and must not be applied again
+#   HASH.skipped                the restoreBackup() with this hash was applied while the server had data, so it has loaded nothing
 
 # backups_in LISTING: prints a line "NAME SIZE ORIGIN CLUSTER" for each backup, the oldest first. Files with other names are ignored.
 backups_in() {

@@ -130,10 +130,10 @@ delete() {
   s3 deletefile ":s3:$FOLDER/$1" < /dev/null || fail "The new backup is in the bucket, but the old $1 cannot be deleted, for the reason above."
 }
 
-# Writes the files HASH.used again, so that a lifecycle rule that expires old files does not delete them before the newest backup. Without
+# Writes the files HASH.used and HASH.skipped again, so that a lifecycle rule that expires old files does not delete them before the newest backup. Without
 # its file, a forgotten restoreFrom would be loaded instead of that backup.
 renew_notes() {
-  for note in $(printf '%s\n' "$listing" | sed -nE 's/^0 ([a-z][0-9a-f]{15}\.used)$/\1/p'); do
+  for note in $(printf '%s\n' "$listing" | sed -nE 's/^0 ([a-z][0-9a-f]{15}\.(used|skipped))$/\1/p'); do
     put_note "$note" || echo "Warning: $FOLDER/$note cannot be written again, for the reason above. Do not let it expire."
   done
 }

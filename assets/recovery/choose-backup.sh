@@ -193,6 +193,12 @@ To restore a backup, set $(how_to_name '<name>') in backup. To load other data, 
 $HOW_TO_START_EMPTY"
 }
 
+# A choice also counts as used if it was made while the server had data. The newest backup may then be the very one that the user wants to
+# get away from. Releases up to 0.15.0 wrote no note CHOICE.skipped, so the file must also have a note about its load.
+was_choice_loaded() {
+  ! has_file "$listing" "$CHOICE.skipped" && events_in "$listing" | cut -d ' ' -f 2,4 | grep -qxF "loaded $CHOSEN_FILE"
+}
+
 follow_when_empty() {
   name=$next
   [ -n "$name" ] || wait_for_name
@@ -203,7 +209,10 @@ To restore that backup, set whenEmpty: WhenEmpty.restoreNewest() in backup. $HOW
     warning=" Warning: it has less than half the size of $larger. If data was lost in between, go back to that backup."
   fi
   if [ "${CHOSEN_FILE:-$name}" != "$name" ]; then
-    warning="${warning:-} whenEmpty names $CHOSEN_FILE, but that choice has been used, or was made while the server had data."
+    was_choice_loaded || wait_because "whenEmpty has named $CHOSEN_FILE since the server had data, so that choice may be out of date.
+To restore it, set $(how_to_name "$CHOSEN_FILE") in backup.
+To continue from $(describe "$name"), set whenEmpty: WhenEmpty.restoreNewest()."
+    warning="${warning:-} whenEmpty names $CHOSEN_FILE, but that choice has been used."
   fi
   restore "$name"
 }
@@ -251,6 +260,13 @@ rollback() {
 $(last_error)"
 }
 
+# Prints the note that says that the backup in whenEmpty was named while the server had data, if that is so.
+note_of_skipped_choice() {
+  [ -n "${CHOICE:-}" ] && [ ! -e "$NOTES/$CHOICE.used" ] || return 0
+  listing=$(bucket list) || return
+  is_used "$CHOICE" || echo "$CHOICE.skipped"
+}
+
 # The file names come from the server's container, which has no access to the bucket. So only names in the format of a note are uploaded.
 # The notes about loads come first, the oldest of them first: a prop that counts as used without them would let abandoned data return.
 notes() {
@@ -258,10 +274,11 @@ notes() {
   files=$(for file in "$NOTES"/*; do echo "${file##*/}"; done)
   loads=$(echo "$files" | sed -nE "s/^[[:alnum:]_.=@+-]+\.(loaded|restored)-([0-9]{8}T[0-9]{6}Z)\$/\2 &-$cluster/p" | sort | cut -d ' ' -f 2)
   used=$(echo "$files" | sed -nE '/^[a-z][0-9a-f]{15}\.used$/p')
-  # shellcheck disable=SC2086 # The names have no spaces.
-  set -- $loads $used ${CHOICE:+"$CHOICE.used"} ${RESTORE_SOURCE:+"$RESTORE_SOURCE.used"}
-  [ $# -gt 0 ] || return 0
-  bucket add_notes "$@" && return
+  if skipped=$(note_of_skipped_choice); then
+    # shellcheck disable=SC2086 # The names have no spaces.
+    set -- $loads $used $skipped ${CHOICE:+"$CHOICE.used"} ${RESTORE_SOURCE:+"$RESTORE_SOURCE.used"}
+    if [ $# -eq 0 ] || bucket add_notes "$@"; then return 0; fi
+  fi
   echo "The bucket does not know yet what the server has loaded, and this is tried again: $(last_error)"
   return 1
 }

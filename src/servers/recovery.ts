@@ -30,7 +30,8 @@ export class WhenEmpty {
   /**
    * Restores this backup into a server that is waiting. After that, it works like `restoreNewest()`.
    *
-   * It never replaces data, and counts as used if the server has data when you set it.
+   * It never replaces data. If the server has data when you set it and then loses that data, it waits until you raise
+   * `attempt`.
    *
    * @param backup the backup to restore
    */

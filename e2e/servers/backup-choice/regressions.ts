@@ -24,7 +24,7 @@ function sequence(actions: readonly Action[], options: Partial<Sequence> = {}): 
   return { keep: 2, objectLock: false, steps, ...options };
 }
 
-/** Sequences that have failed with the scripts of 0.5.0. They run before the generated ones. */
+/** Sequences that have failed with the scripts of a release. They run before the generated ones. */
 export const REGRESSIONS: Record<string, Sequence> = {
   'a bucket with Object Lock learns that a named backup has been restored': sequence(
     [BACK_UP, BACK_UP, whenEmpty('restoreBackup', 1), BACK_UP, LOSE_VOLUME],
@@ -98,6 +98,15 @@ export const REGRESSIONS: Record<string, Sequence> = {
     BACK_UP,
     BACK_UP,
     { ...whenEmpty('restoreBackup', 1), interruption: { kill: 'notes', after: 1 } } as Action,
+  ]),
+  'a backup that is named before the volume is lost does not lead to the newest one': sequence([
+    BACK_UP,
+    BACK_UP,
+    { kind: 'when-empty', value: 'restoreBackup', pick: 1, losesVolume: false },
+    LOSE_VOLUME,
+    whenEmpty('restoreBackup', 1),
+    BACK_UP,
+    LOSE_VOLUME,
   ]),
   'a server waits if a second cluster goes on writing after a rollback': sequence([
     BACK_UP,

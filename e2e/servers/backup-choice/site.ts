@@ -20,6 +20,8 @@ interface Option {
   readonly content?: string;
   readonly log?: RegExp;
   readonly event?: Choice | Restore;
+  /** The value of `restoreBackup()` that this uses up. */
+  readonly uses?: string;
 }
 
 /** What all clusters share. */
@@ -28,6 +30,8 @@ export interface Shared {
   readonly model: BucketModel;
   /** The values of props for which the bucket has a record that they were applied. */
   readonly used: Set<string>;
+  /** The values of `restoreBackup()` that were applied while the server had data. */
+  readonly skipped: Set<string>;
   /** Counts an event, so that a run can show which situations it has covered. */
   readonly count: (what: string) => void;
 }
@@ -106,7 +110,8 @@ export class Site {
   }
 
   private async startWithoutData(interruption?: Interruption): Promise<void> {
-    const { content, event } = await this.tryWithoutData(interruption);
+    const { content, event, uses } = await this.tryWithoutData(interruption);
+    if (event && uses) this.usedOnVolume.add(uses);
     if (event) this.continueFrom(event);
     else if (content !== undefined) this.history = new History(Symbol());
     this.markRollbackAsTried();
@@ -127,7 +132,11 @@ export class Site {
     if (this.unreported) this.shared.model.noteReached(this.unreported);
     this.unreported = undefined;
     for (const key of this.usedOnVolume) this.shared.used.add(key);
-    if (typeof whenEmpty !== 'string') this.shared.used.add(keyOf('whenEmpty', whenEmpty));
+    if (typeof whenEmpty !== 'string') {
+      const key = keyOf('whenEmpty', whenEmpty);
+      if (!this.shared.used.has(key)) this.shared.skipped.add(key);
+      this.shared.used.add(key);
+    }
     if (restoreFrom) this.shared.used.add(keyOf('restoreFrom', restoreFrom));
   }
 
@@ -155,12 +164,19 @@ export class Site {
     const { model, used } = this.shared;
     const expectation = model.expectation(this.server.cluster);
     const isNamed = typeof whenEmpty !== 'string' && !used.has(keyOf('whenEmpty', whenEmpty));
-    const named = isNamed ? this.loadOrWait(this.backupNamed(whenEmpty.file)) : undefined;
+    const named = isNamed ? { ...this.loadOrWait(this.backupNamed(whenEmpty.file)), uses: keyOf('whenEmpty', whenEmpty) } : undefined;
     if (restoreFrom) return this.optionsWithRestoreFrom(expectation, named);
     if (named) return [named];
     if (whenEmpty === 'startEmpty' || expectation.does === 'start empty') return this.emptyStart();
     if (whenEmpty === 'waitForChoice') return [{ log: /the server waits/ }];
-    return [this.followed(expectation)];
+    return [this.passesOverChoice(expectation) ? { log: /choice may be out of date/ } : this.followed(expectation)];
+  }
+
+  /** Whether the server would restore another backup than the one that the user has named and never got. */
+  private passesOverChoice(expectation: Expectation): boolean {
+    const { whenEmpty } = this.props;
+    if (typeof whenEmpty === 'string' || expectation.does !== 'restore') return false;
+    return this.shared.skipped.has(keyOf('whenEmpty', whenEmpty)) && expectation.backup.file !== whenEmpty.file;
   }
 
   /** A volume on which a `restoreFrom` has begun does not start empty. */

@@ -43,7 +43,7 @@ export class World {
     count: Shared['count'],
   ) {
     const model = new BucketModel((file) => store.objects.has(FOLDER + file));
-    this.shared = { store, model, used: new Set(), count };
+    this.shared = { store, model, used: new Set(), skipped: new Set(), count };
     store.add(OTHER_DUMP, Buffer.from(OTHER_CONTENT));
   }
 

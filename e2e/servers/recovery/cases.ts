@@ -1,6 +1,6 @@
 import { deepStrictEqual, match, ok, rejects, strictEqual } from 'assert';
 import { RecoveryFixture, VOLUME } from './fixture';
-import { RestoreSource, WhenEmpty } from '../../../src';
+import { type NamedBackup, RestoreSource, WhenEmpty } from '../../../src';
 import { succeeded } from '../../harness/process/execute';
 import { waitFor } from '../../harness/process/wait';
 
@@ -18,6 +18,13 @@ async function failToLoad(fixture: RecoveryFixture): Promise<void> {
   await rejects(fixture.start(), /The backup cannot be restored/);
   await fixture.server.stop();
   strictEqual(await fixture.startContainer(), 'waiting');
+}
+
+/** Merges `restoreBackup()`, takes the step, and waits until the bucket counts that choice as used. */
+async function nameBackup(fixture: RecoveryFixture, backup: NamedBackup, step?: () => Promise<void>): Promise<void> {
+  fixture.apply({ whenEmpty: WhenEmpty.restoreBackup(backup) });
+  await step?.();
+  await fixture.whenBucketHas(new RegExp(`^${fixture.server.configMap('recovery').CHOICE}\\.used$`));
 }
 
 /** Each case begins with a running server that has no tables and no backups. */
@@ -120,16 +127,27 @@ export const CASES: Record<string, (fixture: RecoveryFixture) => Promise<void>> 
     strictEqual(file, good);
   },
 
-  'the log says so if it restores another backup than the one that whenEmpty names': async (fixture) => {
-    const named = await writeAndBackUp(fixture, 'first');
-    await writeAndBackUp(fixture, 'second');
-    fixture.apply({ whenEmpty: WhenEmpty.restoreBackup({ file: named }) });
-    await fixture.whenBucketHas(/\.used$/);
-    await fixture.loseNamespace();
-    await fixture.start();
-    await fixture.assertWords('first', 'second');
-    match(fixture.server.log, new RegExp(`whenEmpty names ${named}, but that choice has been used`));
-  },
+  'a server waits if restoreBackup() was merged before its PVC was deleted, also for a file that it loaded earlier':
+    async (fixture) => {
+      const file = await writeAndBackUp(fixture, 'first');
+      for (const attempt of [1, 3]) {
+        await fixture.server.sql('postgres', "UPDATE words SET word = 'damaged'");
+        await fixture.backUp();
+        await nameBackup(fixture, { file, attempt });
+        await fixture.loseNamespace();
+        strictEqual(await fixture.start(), 'waiting');
+        match(fixture.server.log, new RegExp(`restoreBackup\\(\\{ file: '${file}', attempt: `));
+
+        await nameBackup(fixture, { file, attempt: attempt + 1 }, () => fixture.restart());
+        await fixture.assertWords('first');
+      }
+
+      await writeAndBackUp(fixture, 'second');
+      await fixture.loseNamespace();
+      await fixture.start();
+      await fixture.assertWords('first', 'second');
+      match(fixture.server.log, new RegExp(`whenEmpty names ${file}, but that choice has been used`));
+    },
 
   'a drill with its own prefix gets the data of production, and leaves its folder alone': async (fixture) => {
     const backup = await writeAndBackUp(fixture, 'first');
