@@ -98,10 +98,10 @@ const SCRIPTS = {
     'kafka/tool.sh',
     'redis/change-password.sh',
     'redis/recover.sh',
-    'common/restore-transfer.sh',
     // It also looks up READY_MEMBERS, but connects to no member.
     'restore/restore-once.sh',
   ],
+  'it only looks the name up': ['restore/earlier-copy.sh'],
   'it only passes the name on': ['recovery/choose-backup.sh', 'zookeeper/state.sh'],
 };
 

@@ -36,7 +36,7 @@ test('when restoring from a running server, the restore pod makes a new copy ins
 });
 
 /** Runs `serve` with a stand-in for httpd, which prints its folder and then the file that it would serve. */
-function served(script: string, temporaryFolder: string): { folder: string; content: string } {
+function served(temporaryFolder: string): { folder: string; content: string } {
   const pod = mkdtempSync(join(tmpdir(), 'restore-'));
   try {
     for (const name of ['tmp', 'shm']) mkdirSync(join(pod, name));
@@ -45,8 +45,7 @@ function served(script: string, temporaryFolder: string): { folder: string; cont
     writeFileSync(join(pod, 'httpd'), '#!/bin/sh\ndirname "$5"; find "$5" -maxdepth 1 -type l -exec cat {} +\n', {
       mode: 0o755,
     });
-    const text = scriptOutsidePod(script)
-      .replace('/receipt/', `${pod}/`)
+    const text = SCRIPT.replace('/receipt/', `${pod}/`)
       .replace('. /scripts/volume-lock.sh', 'lock_volume() { :; }')
       .replaceAll('/dev/shm', join(pod, 'shm'));
     const env = {
@@ -63,12 +62,12 @@ function served(script: string, temporaryFolder: string): { folder: string; cont
   }
 }
 
-describe.each(['restore/restore-once.sh', 'common/restore-transfer.sh'])('the restore script %s', (script) => {
+describe('the restore pod', () => {
   test('serves the backup from a temporary folder', () => {
-    expect(served(script, 'tmp')).toEqual({ folder: 'tmp', content: 'the backup' });
+    expect(served('tmp')).toEqual({ folder: 'tmp', content: 'the backup' });
   });
 
   test('serves the backup from shared memory if it cannot create a temporary folder', () => {
-    expect(served(script, 'missing')).toEqual({ folder: 'shm', content: 'the backup' });
+    expect(served('missing')).toEqual({ folder: 'shm', content: 'the backup' });
   });
 });

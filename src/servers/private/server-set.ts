@@ -417,8 +417,7 @@ function withDefaults(props: AnyServerProps, { registry, storageClassName }: Def
 function restoreScripts({ restoreFrom }: AnyServerProps, { sourceScript }: ServerDefinition): string[] {
   const isCopy = restoreFrom?._source.server && sourceScript;
   const ofCopy = isCopy ? ['restore/copy.sh', 'restore/earlier-copy.sh', 'restore/get.sh', sourceScript] : [];
-  // A pod of 0.14.0 that has no receipt runs restore-transfer.sh until it restarts.
-  return ['common/restore-transfer.sh', 'restore/restore-once.sh', ...ofCopy];
+  return ['restore/restore-once.sh', ...ofCopy];
 }
 
 /** The props of a server, with the digest of `version` taken out of it. */

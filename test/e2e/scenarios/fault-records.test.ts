@@ -63,7 +63,7 @@ describe("the hash that detects outdated results of a server's fault tests", () 
     ['etcd/start.sh', ['etcd']],
     ['postgres/backup.sh', ['postgres', 'postgres-single']],
     [
-      'common/restore-transfer.sh',
+      'restore/restore-once.sh',
       [
         'redis',
         'redis-sentinel',
@@ -125,6 +125,7 @@ describe("the hash that detects outdated results of a server's fault tests", () 
       'redis/try-load.sh',
       'redis/verify.sh',
       'restore/copy.sh',
+      'restore/earlier-copy.sh',
       'restore/get.sh',
       'sql/grants.sh',
       'trial/overdue.sh',

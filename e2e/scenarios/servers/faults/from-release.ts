@@ -4,7 +4,7 @@ import { Fault, Trial } from './trial';
 import { usualProps } from './usual-props';
 import { BackupOptions, ImageFacts, PlatformDefaultsOptions, RestoreSource, WhenEmpty } from '../../../../src';
 import { JOB_OF_LABEL } from '../../../../src/model/identity/labels';
-import { libraryWithoutCorrections, releasedLibrary } from '../../../package/release/released-sources';
+import { releasedLibrary } from '../../../package/release/released-sources';
 import { LAST_RELEASE } from '../../../package/release/releases';
 import { passCronJob } from '../../support/jobs';
 import { otherNamespace } from '../../support/namespaces';
@@ -13,8 +13,8 @@ import { S3Server, s3Images } from '../../support/s3';
 
 interface Release {
   readonly version: string;
-  /** Whether the program lacks the prop `corrections`, which the release recommends. */
-  readonly lacksCorrections?: boolean;
+  /** The servers for which this release introduced a stored format. The last release applies to all. */
+  readonly appliesTo?: Fault['appliesTo'];
   /** Whether the fault also covers the files that this release writes into a bucket. */
   readonly withBucket?: boolean;
   /** The `PlatformDefaults` with which the server runs before and after the update. */
@@ -43,41 +43,47 @@ const POD_FILE = { path: '/etc/member.conf', template: 'pod={name}\n' };
 const PEERS_FILE = '/etc/other-peers';
 const JOB_COMMAND = ['sh', '-c', 'true'];
 
-/** The releases with the server classes, oldest first. */
+const SQL_SERVERS = /^(postgres|mysql|mariadb)/;
+
+/**
+ * The last release, and each one that introduced something that servers store, oldest first. A release that stores
+ * nothing new leaves the same files behind as the one before it.
+ */
 const RELEASES: readonly Release[] = [
-  { version: '0.3.0' },
-  { version: '0.4.0' },
-  { version: '0.5.0', withBucket: true },
-  { version: '0.6.0', withBucket: true, defaults: DEFAULTS },
-  { version: '0.7.0', withBucket: true, restrictsNetwork: true, statesFacts: true },
-  { version: '0.8.0', withBucket: true, hasPodFile: true },
-  { version: '0.9.0', withBucket: true, hasJob: true },
-  { version: '0.10.0', withBucket: true, hasPeersFile: true },
-  { version: '0.11.0', withBucket: true, hasRootWorkload: true },
-  { version: '0.12.0', withBucket: true, hasProtectedWorkload: true },
-  { version: '0.13.0', withBucket: true },
-  { version: '0.14.0', lacksCorrections: true },
-  { version: '0.14.0', withBucket: true },
+  // The volumes, and the backups on a PVC.
+  { version: '0.3.0', appliesTo: ({ firstRelease }) => firstRelease === undefined },
+  // The history of the SQL servers and of Redis, and the time at which Kafka last used its disk.
+  { version: '0.4.0', appliesTo: ({ id }) => /^(postgres|mysql|redis|valkey|kafka)/.test(id) },
+  // The volumes of MariaDB, and the notes .loaded and .used in a bucket. The names of the backups there are those of 0.4.0.
+  { version: '0.5.0', appliesTo: ({ hasBackups }) => hasBackups === true, withBucket: true },
+  // The notes .restored.
+  { version: '0.6.0', appliesTo: ({ restoresItself }) => restoresItself === true, withBucket: true, defaults: DEFAULTS },
+  // The files .empty-tables, and the warnings at the end of a dump.
+  { version: '0.11.0', appliesTo: ({ id }) => SQL_SERVERS.test(id), withBucket: true, hasRootWorkload: true },
+  // The files .dump-1 and .dump-2.
+  { version: '0.12.0', appliesTo: ({ id }) => SQL_SERVERS.test(id), withBucket: true, hasProtectedWorkload: true },
+  // The origins on a backup PVC, and the receipts of etcd.
+  {
+    version: '0.15.0',
+    withBucket: true,
+    restrictsNetwork: true,
+    statesFacts: true,
+    hasPodFile: true,
+    hasJob: true,
+    hasPeersFile: true,
+  },
 ];
 
-/** Each release is a fault of its own, so that an interrupted recording can be resumed. Together they take hours. */
-export const RELEASE_FAULTS: readonly Fault[] = RELEASES.map((release) => {
-  const { version, lacksCorrections } = release;
-  const server = `a server of ${version}${lacksCorrections ? ' without `corrections`' : ''}`;
-  return {
-    name: `from-${version}${lacksCorrections ? '-plain' : ''}`,
-    title: `${server} gets the current manifests, and its backups are restored`,
-    fresh: true,
-    replacesServer: true,
-    appliesTo: ({ firstRelease }) => firstRelease === undefined || positionOf(firstRelease) <= positionOf(version),
-    images: ({ hasBackups }) => (hasBackups ? s3Images() : []),
-    run: (trial) => updateFrom(trial, release),
-  };
-});
-
-function positionOf(version: string): number {
-  return RELEASES.findIndex((release) => release.version === version);
-}
+/** Each release is a fault of its own, so that an interrupted recording can be resumed. */
+export const RELEASE_FAULTS: readonly Fault[] = RELEASES.map((release) => ({
+  name: `from-${release.version}`,
+  title: `a server of ${release.version} gets the current manifests, and its backups are restored`,
+  fresh: true,
+  replacesServer: true,
+  appliesTo: release.appliesTo,
+  images: ({ hasBackups }) => (hasBackups ? s3Images() : []),
+  run: (trial) => updateFrom(trial, release),
+}));
 
 async function updateFrom(trial: Trial, release: Release): Promise<void> {
   trial.defaults = release.defaults;
@@ -115,10 +121,10 @@ export function backupWith({ driver }: Trial, options: Partial<BackupOptions>): 
 
 async function startReleased(
   trial: Trial,
-  { version, lacksCorrections }: Release,
+  { version }: Release,
   backup?: BackupOptions,
 ): Promise<void> {
-  trial.library = lacksCorrections ? libraryWithoutCorrections(version) : releasedLibrary(version);
+  trial.library = releasedLibrary(version);
   await trial.create({ backup });
   await trial.verify();
   await trial.driver.whenFormed?.(trial);
