@@ -1,6 +1,26 @@
-import { administratorCheck } from './private/clients/client-warnings';
-import { type ServerLogin, caMountOf, loginFacts } from './private/clients/login-facts';
+import { administratorCheck, unverifiedJdbcProblem } from './private/clients/client-warnings';
+import { type ServerLogin, caMountOf, chosenLogin, loginFacts } from './private/clients/login-facts';
+import { isJdbcUnverified } from './private/clients/urls';
 import { IStatefulServer } from './stateful-server';
+
+const FIELD = 'ConnectionDetails.of()';
+
+/** Options for `ConnectionDetails.of`. */
+export interface ConnectionDetailsOptions {
+  /**
+   * Whether the client logs in as the administrator. See `ConnectOptions.asAdministrator`.
+   *
+   * @default false
+   */
+  readonly asAdministrator?: boolean;
+
+  /**
+   * Whether the client's JVM has the server's CA in its default trust store. See `ConnectOptions.jvmTrustsCa`.
+   *
+   * @default false
+   */
+  readonly jvmTrustsCa?: boolean;
+}
 
 /**
  * What a client needs to connect to a server, as plain values.
@@ -13,16 +33,18 @@ export class ConnectionDetails {
    * Returns the values that `connect()` would give a client.
    *
    * @param server a server of this library, or the result of `addDatabase()` or `addReadOnlyUser()`
+   * @param options what you know about the client
    */
-  public static of(server: IStatefulServer): ConnectionDetails {
-    const login = (server as { _login?: ServerLogin } | undefined)?._login;
-    if (login === undefined) {
+  public static of(server: IStatefulServer, options: ConnectionDetailsOptions = {}): ConnectionDetails {
+    const offered = (server as { _login?: ServerLogin } | undefined)?._login;
+    if (offered === undefined) {
       throw new Error(
         'ConnectionDetails.of() needs a server of cdk8s-stateful, or the result of addDatabase() or addReadOnlyUser(); for another server, use its endpoint',
       );
     }
-    login.set.workload._internals.checkAtSynth(administratorCheck(login, 'ConnectionDetails.of()'));
-    return new ConnectionDetails(login);
+    const login = chosenLogin(offered, options.asAdministrator);
+    login.set.workload._internals.checkAtSynth(administratorCheck(login, FIELD, options.asAdministrator));
+    return new ConnectionDetails(login, options);
   }
 
   /** Host name of `endpoint`. */
@@ -55,9 +77,9 @@ export class ConnectionDetails {
   /** With `tls`, the path at which `url` and `jdbcUrl` expect `ca.crt`. */
   public readonly caFile?: string;
 
-  private constructor(login: ServerLogin) {
+  private constructor(login: ServerLogin, { jvmTrustsCa }: ConnectionDetailsOptions) {
     const ca = caMountOf(login.set);
-    const facts = loginFacts(login, { ca });
+    const facts = loginFacts(login, { ca, jvmTrustsCa });
     const secret = facts.password?.valueFrom?.secretKeyRef;
     this.host = facts.host;
     this.port = login.access.endpoint.port;
@@ -69,5 +91,15 @@ export class ConnectionDetails {
     this.jdbcUrl = facts.jdbcUrl;
     this.caSecretName = ca?.secret.name;
     this.caFile = facts.caFile;
+    if (isJdbcUnverified(login.set.definition.software.id, { caFile: facts.caFile, jvmTrustsCa })) {
+      // Most clients are not written in Java, so only a program that reads the URL gets the error.
+      let isRead = false;
+      const get = () => {
+        isRead = true;
+        return facts.jdbcUrl;
+      };
+      Object.defineProperty(this, 'jdbcUrl', { get, enumerable: true });
+      login.set.workload._internals.checkAtSynth(() => (isRead ? [unverifiedJdbcProblem(FIELD)] : []));
+    }
   }
 }

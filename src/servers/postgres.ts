@@ -112,7 +112,7 @@ export class Postgres extends StatefulServer {
     this.#declareEmptyPorts();
     this.#addExporter(metricsPassword);
     const accessOf = this.#addServices();
-    set.publish(accessOf(application));
+    set.publish(accessOf(application), application.database === undefined ? undefined : accessOf({}));
     this.#databases = new AddedDatabases(set, props, {
       accessOf,
       limits: NAME_LIMITS,

@@ -294,4 +294,23 @@ export interface ConnectOptions {
    * @default - true for a client in the server's namespace, with the exceptions in docs/reference/server-options.md
    */
   readonly shortHost?: boolean;
+
+  /**
+   * Whether this client logs in as the administrator, as a tool such as pgAdmin does.
+   *
+   * It then gets that login even if the server has the prop `database`, and no error `server-client-administrator`.
+   *
+   * @default false
+   */
+  readonly asAdministrator?: boolean;
+
+  /**
+   * Whether the client's JVM has the server's CA in its default trust store.
+   *
+   * MySQL's JDBC driver cannot read `ca.crt`, so `variables.jdbcUrl` of a `MySql` with `tls` needs this option. The URL
+   * then verifies the server. See docs/reference/server-options.md#jdbc-with-mysql-and-tls.
+   *
+   * @default false
+   */
+  readonly jvmTrustsCa?: boolean;
 }

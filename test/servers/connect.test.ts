@@ -103,7 +103,6 @@ describe('the variables option of connect()', () => {
     ['jdbc:postgresql://db-primary:5432/shop', 'Postgres', {}],
     [`jdbc:postgresql://${HOST}:5432/shop?sslmode=verify-full&sslrootcert=/etc/db-ca/ca.crt`, 'Postgres', TLS],
     ['jdbc:mysql://db-primary:3306/shop', 'MySql', {}],
-    [`jdbc:mysql://${HOST}:3306/shop?sslMode=REQUIRED`, 'MySql', TLS],
   ])('the JDBC URL %s is set without an init container that checks the password', (JDBC, name, props) => {
     const { containers, initContainers } = podOf(name, { ...DATABASE, ...props }, { variables: { jdbcUrl: 'JDBC' } });
     expect([variablesOf(containers[0]), initContainers]).toEqual([{ JDBC }, undefined]);
@@ -305,7 +304,7 @@ describe('a client of a server with added databases', () => {
   test('gets an error if it connects as the administrator, even if the database is added after connect()', () => {
     expect(withCrm({}, connect)).toEqual([
       'server-client-administrator: connect(app): the client logs in as the administrator and not to an added database (crm), ' +
-        'so the application does not find its data; use the result of addDatabase() instead of the server',
+        'so the application does not find its data; use the result of addDatabase() instead of the server; for a tool such as pgAdmin, pass { asAdministrator: true }',
     ]);
     expect(withCrm({}, (db) => ConnectionDetails.of(db))).toEqual([
       expect.stringMatching(/^server-client-administrator: ConnectionDetails.of\(\): /),
@@ -317,7 +316,7 @@ describe('a client of a server with added databases', () => {
       errorsOf(name, { ...props, restoreFrom: RestoreSource.fromServer({ host: 'old', ...SHOP, databases }) }, connect);
     expect(copying('Postgres', ['shop'])).toEqual([
       'server-client-administrator: connect(app): the client logs in as the administrator and not to a copied database (shop), ' +
-        'so the application does not find its data; set the database prop, with the name that the database has on the old server',
+        'so the application does not find its data; set the database prop, with the name that the database has on the old server; for a tool such as pgAdmin, pass { asAdministrator: true }',
     ]);
     expect(copying('MariaDb')).toEqual([expect.stringContaining('not to a copied database, so')]);
     expect(

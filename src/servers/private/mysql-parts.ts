@@ -109,7 +109,7 @@ export function addMySqlServer(set: ServerSet, props: SqlServerProps, flavor: My
     volumeMounts: [socket, ...set.mounts.scripts],
   });
   const accessOf = addServices(set);
-  set.publish(accessOf(application));
+  set.publish(accessOf(application), application.database === undefined ? undefined : accessOf({}));
   const databases = new AddedDatabases(set, props, {
     accessOf,
     limits,

@@ -4,7 +4,8 @@ import { type Client, type ClientContainer, referencesIn } from './client';
 import type { UrlPassword } from './client-url';
 import { type LoginFacts, type ServerLogin, loginFacts } from './login-facts';
 import { isFilledInLater } from '../../../model/values/placeholders';
-import { CLIENT_ADMINISTRATOR, CLIENT_PASSWORD, CLIENT_PULL_SECRET, CLIENT_VARIABLE } from '../../../rules/rule';
+import { CLIENT_ADMINISTRATOR, CLIENT_PASSWORD, CLIENT_PULL_SECRET, CLIENT_UNVERIFIED, CLIENT_VARIABLE } from '../../../rules/rule';
+import { manualPage } from '../../../text/manual';
 import type { AppView } from '../../../workload/stages/app-view';
 import type { DeclarationProblem, SynthCheck } from '../../../workload/stages/problem';
 import type { ConnectOptions, ConnectVariables } from '../../server-props';
@@ -15,17 +16,23 @@ import { acceptableError, warning } from '../validation/warning';
 const FITS_URL = /^[A-Za-z0-9._~=!*'()-]+$/;
 const ENCODED = /^([A-Za-z0-9._~=!*'()-]|%[0-9A-Fa-f]{2})*$/;
 
+const AS_ADMINISTRATOR = 'for a tool such as pgAdmin, pass { asAdministrator: true }';
+
 /** Reports a client that logs in as the administrator, although its data is probably in an added or copied database. */
-export function administratorCheck({ set, access }: ServerLogin, field: string): SynthCheck {
+export function administratorCheck({ set, access }: ServerLogin, field: string, isIntended = false): SynthCheck {
   return () => {
     const isAdministrator = access === set.access && access.credentials === undefined;
-    if (!isAdministrator) return [];
+    if (isIntended && access !== set.administrator) {
+      const message = 'asAdministrator does not apply to an added database or user';
+      return [{ field, message, fix: 'leave it out, or use the server itself' }];
+    }
+    if (isIntended || !isAdministrator) return [];
     if (set.addedDatabases.length === 0) return missedCopyProblems({ set, access }, field);
     return [
       acceptableError(CLIENT_ADMINISTRATOR, {
         field,
         message: `the client logs in as the administrator and not to an added database (${set.addedDatabases.join(', ')}), so the application does not find its data`,
-        fix: 'use the result of addDatabase() instead of the server',
+        fix: `use the result of addDatabase() instead of the server; ${AS_ADMINISTRATOR}`,
       }),
     ];
   };
@@ -45,9 +52,18 @@ function missedCopyProblems(login: ServerLogin, field: string): DeclarationProbl
     acceptableError(CLIENT_ADMINISTRATOR, {
       field,
       message: `the client logs in as the administrator and not to a copied database${copied ? ` (${copied.join(', ')})` : ''}, so the application does not find its data`,
-      fix: 'set the database prop, with the name that the database has on the old server',
+      fix: `set the database prop, with the name that the database has on the old server; ${AS_ADMINISTRATOR}`,
     }),
   ];
+}
+
+/** The error for a JDBC URL that `isJdbcUnverified()` holds for. */
+export function unverifiedJdbcProblem(field: string): DeclarationProblem {
+  return acceptableError(CLIENT_UNVERIFIED, {
+    field,
+    message: "MySQL's JDBC driver cannot read ca.crt, so with this JDBC URL the client would send its password to any server",
+    fix: `add the CA to the trust store of the client's JVM, and pass { jvmTrustsCa: true }, as ${manualPage('reference/server-options.md')}#jdbc-with-mysql-and-tls shows`,
+  });
 }
 
 /**

@@ -3,20 +3,22 @@ import { ApiObject } from 'cdk8s';
 import type { Client, ConnectProblem, VariableValue } from './client';
 import { addPasswordCheck } from './client-url';
 import { type ClientVariables, clientVariables } from './client-variables';
-import { administratorCheck, pullSecretCheck, referenceCheck, urlPasswordCheck } from './client-warnings';
-import { type LoginFacts, caMountOf, loginFacts } from './login-facts';
+import { administratorCheck, pullSecretCheck, referenceCheck, unverifiedJdbcProblem, urlPasswordCheck } from './client-warnings';
+import { type LoginFacts, caMountOf, chosenLogin, loginFacts } from './login-facts';
 import { objectClient } from './object-client';
 import { isPlusWorkload, plusClient } from './plus-client';
 import { sharedContainerChecks } from './shared-containers';
 import { shortHostProblems, suitsShortHosts, withShortHosts } from './short-host';
+import { isJdbcUnverified } from './urls';
 import { copyInput } from '../../../io/copy-input';
 import type { ConnectOptions } from '../../server-props';
 import type { Access } from '../definition';
 import type { ServerSet } from '../server-set';
 
 /** Gives a client its variables and the CA certificate, and admits it in the server's NetworkPolicies. */
-export function connectClient(set: ServerSet, access: Access, given: any, options: ConnectOptions): void {
+export function connectClient(set: ServerSet, offered: Access, given: any, options: ConnectOptions): void {
   options = copyInput(options);
+  const { access } = chosenLogin({ set, access: offered }, options.asAdministrator);
   const field = `connect(${given?.node?.id})`;
   const refuse = (...refusals: ConnectProblem[]) => set.report(...refusals.map((refusal) => ({ field, ...refusal })));
   const client = clientOf(set, given, options);
@@ -25,7 +27,7 @@ export function connectClient(set: ServerSet, access: Access, given: any, option
   const isShort = options.shortHost ?? suitsShortHosts(set, access, client, options);
   const login = { set, access: isShort ? withShortHosts(set, access) : access };
   const ca = caMountOf(set, options.caSecret);
-  const facts = loginFacts(login, { credentials: options.credentials, ca });
+  const facts = loginFacts(login, { credentials: options.credentials, ca, jvmTrustsCa: options.jvmTrustsCa });
   const variables = clientVariables(login, facts, options);
   refuse(
     ...containerProblems(client, variables, options),
@@ -42,10 +44,14 @@ export function connectClient(set: ServerSet, access: Access, given: any, option
     addPasswordCheck(set, client, inUrl);
     set.workload._internals.checkAtSynth(urlPasswordCheck(client, inUrl, field), pullSecretCheck(set, client, field));
   }
+  const trust = { caFile: facts.caFile, jvmTrustsCa: options.jvmTrustsCa };
+  if (options.variables?.jdbcUrl !== undefined && isJdbcUnverified(set.definition.software.id, trust)) {
+    set.report(unverifiedJdbcProblem(field));
+  }
   const givesPassword = Object.values(variables.values).some(({ valueFrom }) => valueFrom !== undefined);
   if (givesPassword) set.workload._internals.checkAtSynth(...sharedContainerChecks(access, client, field));
   set.workload._internals.checkAtSynth(
-    administratorCheck({ set, access }, field),
+    administratorCheck({ set, access }, field, options.asAdministrator),
     referenceCheck(login, facts, options, client, field),
   );
   admit(set, client, access.ports, field);

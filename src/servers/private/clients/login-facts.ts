@@ -10,6 +10,11 @@ export interface ServerLogin {
   readonly access: Access;
 }
 
+/** The login that a client gets. The server's own login becomes that of its administrator, if the user asks for that. */
+export function chosenLogin({ set, access }: ServerLogin, asAdministrator?: boolean): ServerLogin {
+  return { set, access: asAdministrator && access === set.access ? set.administrator : access };
+}
+
 /** The volume in which a client finds `ca.crt`. */
 export interface CaMount {
   readonly name: string;
@@ -38,7 +43,7 @@ export function caMountOf(set: ServerSet, copy?: kplus.ISecret): CaMount | undef
 /** The database and the user are read from the default variables, so that a class states them only once. */
 export function loginFacts(
   { set, access }: ServerLogin,
-  { credentials, ca }: { readonly credentials?: Credentials; readonly ca?: CaMount },
+  { credentials, ca, jvmTrustsCa }: { readonly credentials?: Credentials; readonly ca?: CaMount; readonly jvmTrustsCa?: boolean },
 ): LoginFacts {
   const { endpoint } = access;
   const password = (credentials ?? access.credentials ?? set.props.credentials)?.password;
@@ -50,7 +55,7 @@ export function loginFacts(
     database: defaults.DATABASE,
     user: defaults.USER ?? defaults.SASL_USERNAME ?? (password && access.user),
     password,
-    jdbcUrl: jdbcUrl(set.definition.software.id, endpoint, defaults.DATABASE, caFile),
+    jdbcUrl: jdbcUrl(set.definition.software.id, endpoint, defaults.DATABASE, { caFile, jvmTrustsCa }),
     caFile,
   };
 }

@@ -30,19 +30,32 @@ export function redisUrl(endpoint: Endpoint, client: UrlParts): string {
   return `${client.caFile ? 'rediss' : 'redis'}://${address}`;
 }
 
-/** The scheme and TLS parameters of a JDBC URL, by software ID. */
-const JDBC: Readonly<Record<string, { readonly scheme: string; readonly tls: (caFile: string) => string }>> = {
+/** The scheme of a JDBC URL, and the parameters with which it verifies the server against a PEM file, by software ID. */
+const JDBC: Readonly<Record<string, { readonly scheme: string; readonly tls?: (caFile: string) => string }>> = {
   postgres: { scheme: 'postgresql', tls: (caFile) => `sslmode=verify-full&sslrootcert=${caFile}` },
   // Connector/J reads a CA only from a Java key store.
-  mysql: { scheme: 'mysql', tls: () => 'sslMode=REQUIRED' },
+  mysql: { scheme: 'mysql' },
   mariadb: { scheme: 'mariadb', tls: (caFile) => `sslMode=verify-full&serverSslCert=${caFile}` },
 };
 
+/** How a JDBC client gets the CA, if the server uses TLS. */
+export interface JdbcTrust {
+  readonly caFile?: string;
+  readonly jvmTrustsCa?: boolean;
+}
+
 /** Undefined for a server without a JDBC driver. Java applications take the user and the password separately. */
-export function jdbcUrl(software: string, endpoint: Endpoint, database = '', caFile?: string): string | undefined {
+export function jdbcUrl(software: string, endpoint: Endpoint, database = '', trust: JdbcTrust = {}): string | undefined {
   const driver = JDBC[software];
   if (driver === undefined) return undefined;
-  return `jdbc:${driver.scheme}://${endpoint.socketAddress}/${database}${caFile ? `?${driver.tls(caFile)}` : ''}`;
+  const address = `jdbc:${driver.scheme}://${endpoint.socketAddress}/${database}`;
+  if (trust.caFile === undefined) return address;
+  return `${address}?${driver.tls?.(trust.caFile) ?? `sslMode=${trust.jvmTrustsCa ? 'VERIFY_IDENTITY' : 'REQUIRED'}`}`;
+}
+
+/** Whether the JDBC URL encrypts the connection, but accepts any certificate. */
+export function isJdbcUnverified(software: string, { caFile, jvmTrustsCa }: JdbcTrust): boolean {
+  return software in JDBC && JDBC[software].tls === undefined && caFile !== undefined && !jvmTrustsCa;
 }
 
 function authority({ socketAddress }: Endpoint, user: string, { password }: UrlParts): string {
