@@ -25,5 +25,7 @@ GRANT CONNECT ON DATABASE postgres TO replication, postgres_exporter;
   \if :{?app_password}
     ALTER ROLE :"app_user" PASSWORD :'app_password';
   \endif
-  SELECT format('CREATE DATABASE %I OWNER %I %s', :'app_database', :'app_user', :'locale') WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database') \gexec
+  -- A new database is closed to other users, who could otherwise see the names of its tables. An existing one keeps its privileges.
+  SELECT format('CREATE DATABASE %I OWNER %I %s', :'app_database', :'app_user', :'locale'), format('REVOKE ALL ON DATABASE %I FROM PUBLIC', :'app_database')
+  WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database') \gexec
 \endif

@@ -10,6 +10,7 @@ import { CONNECTION_CASES } from './connections';
 import { ETCD_RESTORE_CASES } from './etcd-restores';
 import { EXPORTER_CASES } from './exporters';
 import { GUARD_CASES } from './guards';
+import { LOGIN_CASES } from './logins';
 import { START_CASES } from './mariadb-start';
 import { addressOf } from './member';
 import { MIGRATION_CASES } from './migrations';
@@ -36,6 +37,7 @@ const CASES: readonly Case[] = [
   ...PVC_BACKUP_CASES,
   ...REPEATED_COPY_CASES,
   ...IMAGE_CASES,
+  ...LOGIN_CASES,
   ...MEMBER_CASES,
   ...STOP_CASES,
   ...WAL_CASES,
