@@ -51,7 +51,7 @@ export function* imageWarnings(
     image === undefined ? undefined : (mismatchOf(image, version, software) ?? otherVendor(image, software));
   if (mismatch) yield warning(IMAGE_MISMATCH, { field: 'image', ...mismatch });
   // A digest alone does not show the tag.
-  const hasPublishedTag = image === undefined || (isCopy(image) && (tag !== '' || digest === ''));
+  const hasPublishedTag = image === undefined || ((isCopy(image) || isInCache(image, software.serverClass)) && (tag !== '' || digest === ''));
   if (!hasPublishedTag || mismatch) return;
   yield* distributionProblems({ field: tag === '' ? 'version' : 'image', tag: tag || version, isPinned }, software);
 }
@@ -211,6 +211,13 @@ export function showsVersion(image: string, { version, upgrades }: Release, { ve
   const [oldest, newest] = [Math.min(...majors), Math.max(...majors)];
   const lowest = Math.max(LOWEST_TELLING_MAJOR, oldest - NEARBY_MAJORS.older);
   return oldest >= LOWEST_TELLING_MAJOR && version[0] >= lowest && version[0] <= newest + NEARBY_MAJORS.newer;
+}
+
+/** Whether the published image is in a folder whose name is common for a mirror of Docker Hub, as in `example.com/dockerhub/postgres`. */
+function isInCache(image: string, { repository }: ServerClass): boolean {
+  const slash = image.lastIndexOf('/');
+  const [folder, name] = [image.slice(0, slash), image.slice(slash + 1).split(/[:@]/)[0]];
+  return name === repository && CACHE_OF_DOCKER_HUB.test(folder);
 }
 
 /** Whether the image is the published one or a mirror of it, such as `example.com/hub/library/nats`. */
