@@ -15,7 +15,7 @@ new Postgres(chart, 'postgres', {
   ...common,
   version: '17.11-trixie',
   credentials: Credentials.fromSecretName('postgres-password'),
-  backup: { schedule: Cron.daily(), bucket },
+  backup: { schedule: Cron.daily(), verify: Cron.weekly(), bucket },
 });
 new Redis(chart, 'redis', { ...common, version: '8.2.1', credentials: Credentials.fromSecretName('redis-password') });
 app.synth();

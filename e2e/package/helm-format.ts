@@ -23,7 +23,7 @@ new Prometheus(new Chart(app, 'monitoring', { namespace: 'prod' }), 'prometheus'
   storage: Size.gibibytes(1),
   growTo: Size.gibibytes(2),
   ruleGroups: [{ name: 'ours', rules: [${JSON.stringify(rule)}] }],
-});
+}).workload.addNetworkPolicy();
 new CoreDnsPatch(new Chart(app, 'cluster-dns'), 'coredns', { platform: DnsPlatform.k3s(), ownsConfiguration: true });
 app.synth();
 `;

@@ -131,6 +131,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'an etcd with a password has `tls`, or a NetworkPolicy that closes its peer port',
   ],
+  ['server-port-open', 'error', true, 'a Prometheus or a Memcached, which has no password, has a NetworkPolicy that limits its clients'],
   [
     'server-egress-blocked',
     'warning',
@@ -178,6 +179,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the clients of a server with added or copied databases do not log in as the administrator',
   ],
+  ['server-client-unverified', 'error', true, 'the JDBC URL of a MySQL with `tls` verifies the certificate'],
   [
     'server-client-variable',
     'error or warning',
@@ -222,7 +224,7 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'the `settings` of a server do not override values that its members and scripts depend on',
   ],
-  ['server-backup-untested', 'warning', true, 'the backups of a server have a trial restore'],
+  ['server-backup-untested', 'error', true, 'the backups of a server have a trial restore'],
   [
     'server-backup-empty-tables',
     'error',

@@ -239,6 +239,7 @@ export const DEFAULTS_POLICY = 'defaults-policy-selects';
 /** Ids for declarations of a server class that Kubernetes accepts but that do not work. */
 export const METRICS_BLOCKED = 'server-metrics-blocked';
 export const PEER_PORT_OPEN = 'server-peer-port-open';
+export const PORT_OPEN = 'server-port-open';
 export const EGRESS_BLOCKED = 'server-egress-blocked';
 export const IMAGE_MISMATCH = 'server-image-mismatch';
 export const IMAGE_NOT_FOUND = 'server-image-not-found';
@@ -246,6 +247,7 @@ export const IMAGE_DISTRIBUTION = 'server-image-distribution';
 export const IMAGE_LIMITED = 'server-image-limited';
 export const VERSION_UNTESTED = 'server-version-untested';
 export const CLIENT_ADMINISTRATOR = 'server-client-administrator';
+export const CLIENT_UNVERIFIED = 'server-client-unverified';
 export const CLIENT_VARIABLE = 'server-client-variable';
 export const CLIENT_PASSWORD = 'server-client-password';
 export const CLIENT_PULL_SECRET = 'server-client-pull-secret';
@@ -297,6 +299,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   GROWTH_AUTOSCALED,
   METRICS_BLOCKED,
   PEER_PORT_OPEN,
+  PORT_OPEN,
   EGRESS_BLOCKED,
   IMAGE_MISMATCH,
   IMAGE_NOT_FOUND,
@@ -304,6 +307,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   IMAGE_LIMITED,
   VERSION_UNTESTED,
   CLIENT_ADMINISTRATOR,
+  CLIENT_UNVERIFIED,
   CLIENT_VARIABLE,
   CLIENT_PASSWORD,
   CLIENT_PULL_SECRET,

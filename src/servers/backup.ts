@@ -128,7 +128,7 @@ export interface BackupOptions extends HelperPodOptions {
    * The CronJob `<server>-verify` restores the newest backup into a temporary server, and fails if the restore fails.
    * The most recent backup that passed a trial restore is not deleted. `Etcd` does not support trial restores.
    *
-   * @default - no trial restores
+   * @default - no trial restores, which fails the synth unless you acknowledge `server-backup-untested`
    */
   readonly verify?: Cron;
 

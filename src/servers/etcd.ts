@@ -11,7 +11,7 @@ import type { ServerDefinition, Variables } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { helperResources } from './private/helper-sizes';
 import { ServerSet } from './private/server-set';
-import { peerPortCheck } from './private/validation/peer-port';
+import { peerPortCheck } from './private/validation/open-ports';
 import { DataServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { etcd } from '../facts/etcd';
@@ -97,6 +97,7 @@ export class Etcd extends StatefulServer {
     set.publish({
       endpoint,
       ports: [CLIENT.name],
+      memberPorts: [PEER.name, STATE.name],
       // A wildcard, because a new member starts before the manifest that lists its name is applied.
       tlsNames: [`*.${set.workload.identity.serviceFqdn}`],
       prefix: 'ETCDCTL_',

@@ -156,6 +156,7 @@ export class Kafka extends StatefulServer {
     set.publish({
       endpoint: set.addService('client', BROKER),
       ports: [BROKER.name],
+      memberPorts: [CONTROLLER.name, STATE.name],
       fullNamesFrom: 'Kafka',
       prefix: 'KAFKA_',
       variables: ({ password, caFile }) => ({

@@ -5,6 +5,7 @@ import { Endpoint } from './endpoint';
 import { mebibytesRoundedDown, requests } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { ServerSet } from './private/server-set';
+import { openPortCheck } from './private/validation/open-ports';
 import { StatefulServerProps } from './server-props';
 import { StatefulServer } from './stateful-server';
 import { memcached } from '../facts/memcached';
@@ -82,6 +83,7 @@ export class Memcached extends StatefulServer {
     const set = (this._set = new ServerSet(this, props, DEFINITION));
     const cache = this.#cacheOf(props);
     this.#checkItemSize(cache);
+    set.workload._internals.checkAtSynth(openPortCheck(set, { port: PORT.number }));
     const options = Object.entries(set.settings).filter(([, value]) => value !== 'false');
     set.addServer({
       args: [

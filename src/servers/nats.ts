@@ -112,6 +112,7 @@ export class Nats extends StatefulServer {
     set.publish({
       endpoint,
       ports: [CLIENT.name],
+      memberPorts: [CLUSTER.name, MONITOR.name],
       // A wildcard, because a new member may start before a certificate with its name is issued.
       tlsNames: [`*.${set.workload.identity.serviceFqdn}`],
       prefix: 'NATS_',

@@ -5,6 +5,7 @@ import { requests } from './private/containers';
 import type { ServerDefinition } from './private/definition';
 import { dataMountOf } from './private/facts';
 import { ServerSet } from './private/server-set';
+import { openPortCheck } from './private/validation/open-ports';
 import { prometheus } from '../facts/prometheus';
 import { copyInput } from '../io/copy-input';
 import { blockedEgress } from './private/validation/policy-warnings';
@@ -125,6 +126,7 @@ export class Prometheus extends StatefulServer {
       resources: requests(200, 2048),
     });
     const endpoint = set.addService('client', WEB);
+    set.workload._internals.checkAtSynth(openPortCheck(set, { port: WEB.number }));
     set.publish({
       endpoint,
       ports: [WEB.name],

@@ -47,7 +47,8 @@ export interface RestrictNetworkOptions {
   readonly upload?: kplus.INetworkPolicyPeer[];
 
   /**
-   * Clients that may connect to every port of the members, in addition to those that you pass to `connect()`.
+   * Further clients, besides those that you pass to `connect()`. They may use every port, except those that the members
+   * use only among themselves.
    *
    * @default - none
    */

@@ -164,6 +164,7 @@ export class ZooKeeper extends StatefulServer {
     set.publish({
       endpoint,
       ports: [client.name],
+      memberPorts: [QUORUM.name, ELECTION.name, STATE.name],
       // A wildcard, because a new member starts before the manifest that lists its name is applied.
       tlsNames: [`*.${set.workload.identity.serviceFqdn}`],
       prefix: 'ZOOKEEPER_',

@@ -28,7 +28,7 @@ const CLASSES = {
 type ClassName = keyof typeof CLASSES;
 
 const bucket = Bucket.s3({ name: 'backups', credentials: BucketCredentials.fromSecretName('s3') });
-const backup = { schedule: Cron.daily(), bucket };
+const backup = { schedule: Cron.daily(), verify: Cron.weekly(), bucket };
 const COPY = { restoreFrom: RestoreSource.fromServer({ host: 'old-primary', credentials }) };
 const MANUAL = 'node_modules/cdk8s-stateful/docs';
 const ONLY_IF =

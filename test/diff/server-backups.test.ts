@@ -8,7 +8,7 @@ import {
   PostgresProps,
   RestoreSource,
 } from '../../src';
-import { rendered } from '../servers/support';
+import { rendered, withUntestedBackups } from '../servers/support';
 
 const BASE = {
   version: '17.10',
@@ -23,7 +23,7 @@ const RESTORE = { restoreFrom: RestoreSource.fromBucket(bucket('one')) };
 
 function changesBetween(old: Partial<PostgresProps>, next: Partial<PostgresProps>) {
   const [before, after] = [old, next].map(
-    (props) => rendered((chart) => new Postgres(chart, 'db', { ...BASE, ...props })).objects,
+    (props) => rendered((chart) => withUntestedBackups(new Postgres(chart, 'db', { ...BASE, ...props }))).objects,
   );
   return new ManifestDiff().compareObjects(before, after);
 }

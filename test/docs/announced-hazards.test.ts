@@ -46,7 +46,7 @@ const server =
   (chart: Chart) =>
     declaredServer(chart, name, { replicas: 1, ...props }, id);
 const postgres = (props?: object, id?: string) => server('Postgres', props, id);
-const withBackup = (options: object = {}) => postgres({ backup: { schedule: Cron.daily(), bucket, ...options } });
+const withBackup = (options: object = {}) => postgres({ backup: { schedule: Cron.daily(), verify: Cron.weekly(), bucket, ...options } });
 const both =
   (...states: State[]): State =>
   (chart) =>
@@ -211,7 +211,7 @@ function corefile(chart: Chart): void {
 
 function restoredServer(chart: Chart): void {
   const restoreFrom = RestoreSource.fromBucket(bucket, { server: 'db' });
-  postgres({ backup: { schedule: Cron.daily(), bucket }, restoreFrom }, 'next')(chart);
+  postgres({ backup: { schedule: Cron.daily(), verify: Cron.weekly(), bucket }, restoreFrom }, 'next')(chart);
 }
 
 function objectsOf(declare: State): any[] {

@@ -1,5 +1,5 @@
 import { App, Chart } from 'cdk8s';
-import { usualProps } from '../../e2e/scenarios/servers/faults/usual-props';
+import { acceptUntestedBackups, usualProps } from '../../e2e/scenarios/servers/faults/usual-props';
 import { Writer } from '../../e2e/scenarios/servers/faults/writer';
 import { parseClasses } from '../../e2e/servers/smoke/classes';
 import * as drivers from '../../e2e/servers/smoke/drivers';
@@ -27,6 +27,7 @@ describe('the server classes in the smoke suite', () => {
 describe.each(Object.entries(drivers))('the smoke test of the server %s', (_name, driver) => {
   const chart = new Chart(new App(), 'chart', { namespace: 'smoke' });
   const server = driver.declare(chart, driver.name, usualProps(driver), library);
+  acceptUntestedBackups(server);
   const context: any = { atEnd: () => undefined };
   server.connect(new Writer(context, driver.clientImage, driver.writer, 'node').declare(chart));
 

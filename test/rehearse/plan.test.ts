@@ -100,7 +100,7 @@ describe('the objects of a rehearsal', () => {
 
   test('include the Jobs of addJob() and of the server classes, but not their CronJobs', () => {
     const objects = rendered((chart) => {
-      postgres(chart, { backup: { schedule: Cron.daily(), storage: Size.gibibytes(1) } }).addDatabase('shop', {
+      postgres(chart, { backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) } }).addDatabase('shop', {
         credentials,
       });
       const workload = new StatefulWorkload(chart, 'queue', { replicas: 2, runAs: 1000 });
@@ -110,7 +110,7 @@ describe('the objects of a rehearsal', () => {
     const plan = planOf(objects, LOGIN);
     const jobs = plan.versions[0].applied.ofKind('Job').map(({ metadata }) => metadata.name.slice(0, -6));
     expect(jobs.sort()).toEqual(['db-backup-bind', 'db-databases', 'queue-setup']);
-    expect(leftOutOf(plan).sort()).toEqual(['CronJob prod/db-backup: kind', 'CronJob prod/db-databases: kind']);
+    expect(leftOutOf(plan).sort()).toEqual(['CronJob prod/db-backup: kind', 'CronJob prod/db-databases: kind', 'CronJob prod/db-verify: kind']);
     expect(plan.refusals).toEqual([]);
   });
 
@@ -321,7 +321,7 @@ describe('a rehearsal refuses what could reach real data', () => {
   } satisfies kplus.ContainerProps;
   const fromHost = (host: string) => ({ restoreFrom: RestoreSource.fromServer({ host, credentials }) });
   test.each<[string, Partial<PostgresProps>]>([
-    ['reads the bucket of its backups', { backup: { schedule: Cron.daily(), bucket } }],
+    ['reads the bucket of its backups', { backup: { schedule: Cron.daily(), verify: Cron.weekly(), bucket } }],
     ['from a bucket', { restoreFrom: RestoreSource.fromBucket(bucket) }],
     ['from its download container', { restoreFrom: RestoreSource.fromContainer(download) }],
     ['from another server', fromHost('db.example.com')],

@@ -1,6 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { ApiObject, Cron, Duration, JsonPatch, Size } from 'cdk8s';
+import { withUntestedBackups } from './support';
 import {
   Credentials,
   Disruption,
@@ -30,7 +31,7 @@ const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(50) };
 
 function ruleOf(props: object = {}, Server: any = Postgres) {
   const scope = chart();
-  new Server(scope, 'db', { version: '17.10', ...COMMON, ...props });
+  withUntestedBackups(new Server(scope, 'db', { version: '17.10', ...COMMON, ...props }));
   return rendered(scope)['PrometheusRule/db'];
 }
 

@@ -1,13 +1,13 @@
 import { ApiObject, Chart, Cron, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { rendered, withOpenPeerPort } from './support';
+import { rendered, withOpenPeerPort, withUntestedBackups } from './support';
 import { BackupOptions, Credentials, Etcd, ManifestChecker, ManifestDiff, Redis, RedisProps } from '../../src';
 
 const DATA = { storage: Size.gibibytes(1), credentials: Credentials.fromSecretName('password') };
 const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(1) };
 
 const declare = (chart: Chart, props: Partial<RedisProps> = {}, backup: Partial<BackupOptions> = {}, id = 'cache') =>
-  new Redis(chart, id, { version: '8.8.0', ...DATA, backup: { ...BACKUP, ...backup }, ...props });
+  withUntestedBackups(new Redis(chart, id, { version: '8.8.0', ...DATA, backup: { ...BACKUP, ...backup }, ...props }));
 const redis = (props: Partial<RedisProps> = {}, backup: Partial<BackupOptions> = {}, id?: string) =>
   rendered((chart) => declare(chart, props, backup, id));
 const nameOf = (...args: Parameters<typeof redis>) => redis(...args).object('Job').metadata.name;

@@ -1,6 +1,6 @@
 import { Cron, Size, Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { rendered, variablesOf, withOpenPeerPort } from './support';
+import { rendered, variablesOf, withOpenPeerPort, withUntestedBackups } from './support';
 import {
   BackupOptions,
   Bucket,
@@ -27,7 +27,7 @@ const s3 = (options: Partial<S3BucketOptions> = {}) => Bucket.s3({ name: 'backup
 
 function postgres(props: Partial<PostgresProps>, afterwards?: (server: Postgres) => void) {
   return rendered((chart) => {
-    const server = new Postgres(chart, 'db', { ...COMMON, version: '17.10', ...props });
+    const server = withUntestedBackups(new Postgres(chart, 'db', { ...COMMON, version: '17.10', ...props }));
     afterwards?.(server);
     return server;
   });

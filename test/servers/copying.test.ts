@@ -66,9 +66,9 @@ describe('copying a running server with RestoreSource.fromServer()', () => {
     expect(JSON.stringify(postgres(from()).pod)).not.toContain('postgres-password');
   });
 
-  test('changing the databases option changes the pod template of the server, but changing allowWriters does not', () => {
+  test('changing the databases option or allowWriters restarts the server', () => {
     expect(postgres(from({ databases: ['shop'] })).pod).not.toEqual(postgres(from()).pod);
-    expect(postgres(from({ allowWriters: true })).pod).toEqual(postgres(from()).pod);
+    expect(postgres(from({ allowWriters: true })).pod).not.toEqual(postgres(from()).pod);
   });
 
   test.each(['old.other.svc', 'db.example.com', 'db.other', '10.0.0.7', 'fd00::7', '${OLD_HOST}'])(

@@ -1,6 +1,6 @@
 import { App, Chart, Size } from 'cdk8s';
 import { Construct } from 'constructs';
-import { rendered, withOpenPeerPort } from './support';
+import { rendered, withOpenPeerPort, withOpenPort, withUntestedBackups } from './support';
 import {
   Credentials,
   Etcd,
@@ -43,10 +43,13 @@ export function constructedServer(scope: Construct, name: ServerName, props: obj
   return new Class(scope, id, { ...required, ...props } as any);
 }
 
-/** The same, but an etcd passes the synth without TLS or a NetworkPolicy. */
+/** The same, but it passes the synth without TLS, a NetworkPolicy or a trial restore. */
 export function declaredServer(scope: Construct, name: ServerName, props: object, id = 'db'): StatefulServer {
   const server = constructedServer(scope, name, props, id);
-  return server instanceof Etcd ? withOpenPeerPort(server) : server;
+  if (server instanceof Etcd) return withOpenPeerPort(server);
+  if (server instanceof Prometheus || server instanceof Memcached) return withOpenPort(server);
+  const { backup } = props as PostgresProps;
+  return backup && !backup.verify ? withUntestedBackups(server) : server;
 }
 
 export function declaredPostgres(scope: Construct, props: Partial<PostgresProps> = {}, id = 'db'): Postgres {

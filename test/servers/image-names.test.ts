@@ -1,5 +1,5 @@
 import { Cron, Size } from 'cdk8s';
-import { rendered, withOpenPeerPort } from './support';
+import { rendered, withOpenPeerPort, withUntestedBackups } from './support';
 import { Credentials, Etcd, Metrics, Redis, RedisProps, RestoreSource } from '../../src';
 
 const DATA = { storage: Size.gibibytes(1), credentials: Credentials.fromSecretName('password') };
@@ -10,7 +10,7 @@ const ALL_CONTAINERS = {
 };
 
 const redis = (props: Partial<RedisProps>) =>
-  rendered((chart) => new Redis(chart, 'cache', { version: '8.8.0', ...DATA, ...props }));
+  rendered((chart) => withUntestedBackups(new Redis(chart, 'cache', { version: '8.8.0', ...DATA, ...props })));
 const imagesIn = (yaml: string) => [...new Set([...yaml.matchAll(/ image: (\S+)/g)].map(([, image]) => image))].sort();
 
 describe('the names of images', () => {

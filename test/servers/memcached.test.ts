@@ -1,10 +1,10 @@
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { rendered, variablesOf } from './support';
+import { rendered, variablesOf, withOpenPort } from './support';
 import { Disruption, ManifestChecker, Memcached, MemcachedProps } from '../../src';
 
 const memcached = (props: Partial<MemcachedProps> = {}) =>
-  rendered((chart) => new Memcached(chart, 'cache', { version: '1.6.45', ...props }));
+  rendered((chart) => withOpenPort(new Memcached(chart, 'cache', { version: '1.6.45', ...props })));
 const memory = (request?: number, limit?: number) => ({
   memory: {
     request: request === undefined ? undefined : Size.mebibytes(request),

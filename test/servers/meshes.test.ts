@@ -52,7 +52,7 @@ describe('the appProtocol of Service ports', () => {
 });
 
 describe('the pods of backups and restores', () => {
-  const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(1) };
+  const BACKUP = { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) };
   const OPTIONS = {
     resources: { memory: { request: Size.mebibytes(128), limit: Size.mebibytes(256) } },
     podMetadata: { labels: { team: 'shop' }, annotations: { 'sidecar.istio.io/nativeSidecar': 'true' } },

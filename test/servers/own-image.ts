@@ -1,5 +1,5 @@
 import { Chart, Size } from 'cdk8s';
-import { rendered } from './support';
+import { rendered, withOpenPort } from './support';
 import {
   Credentials,
   Etcd,
@@ -40,5 +40,8 @@ export const VARIANTS = Object.keys(DECLARATIONS);
 /** Renders a server with an image of its own, and with some props changed. */
 export function withOwnImage(name: string, changes: object = {}) {
   const [Server, props] = DECLARATIONS[name];
-  return rendered((chart) => new Server(chart, 'db', { ...props, image: OWN_IMAGE, ...changes }));
+  return rendered((chart) => {
+    const server = new Server(chart, 'db', { ...props, image: OWN_IMAGE, ...changes });
+    return Server === Prometheus || Server === Memcached ? withOpenPort(server) : server;
+  });
 }

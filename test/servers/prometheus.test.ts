@@ -2,12 +2,12 @@ import { Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { parse } from 'yaml';
 import { storedWorkload } from './software-0.14.0';
-import { rendered, variablesOf } from './support';
+import { rendered, variablesOf, withOpenPort } from './support';
 import { Disruption, ManifestChecker, ManifestDiff, Prometheus, PrometheusProps } from '../../src';
 
 const USUAL = { version: '3.13.2', storage: Size.gibibytes(20) };
 const prometheus = (props: Partial<PrometheusProps> = {}) =>
-  rendered((chart) => new Prometheus(chart, 'prometheus', { ...USUAL, ...props }));
+  rendered((chart) => withOpenPort(new Prometheus(chart, 'prometheus', { ...USUAL, ...props })));
 const configOf = (props: Partial<PrometheusProps>, file = 'prometheus.yml') =>
   parse(prometheus(props).object('ConfigMap').data[file]);
 const hazards = (old: { yaml: string }, now: { yaml: string }) =>

@@ -1,6 +1,6 @@
 import { Cron } from 'cdk8s';
-import { ServerName, renderedServer, warningsOf } from './every-class';
-import { variablesOf } from './support';
+import { ServerName, renderedServer, warningsOf, constructedServer } from './every-class';
+import { rendered, variablesOf } from './support';
 import {
   BackupOptions,
   Bucket,
@@ -105,11 +105,12 @@ describe('a bucket that is accessed through a ServiceAccount', () => {
   });
 });
 
-describe('warnings about backups in a bucket', () => {
-  test('backups without a trial restore get a warning', () => {
-    expect(idsOf({ verify: undefined })).toEqual(['server-backup-untested']);
-  });
+test.each<ServerName>(['Postgres', 'MySql', 'MariaDb', 'Redis'])('backups of %s without a trial restore fail the synth', (name) => {
+  const synth = () => rendered((chart) => constructedServer(chart, name, propsWith({ verify: undefined })));
+  expect(synth).toThrow(/server-backup-untested: .*the backups are never tested.*add verify: /);
+});
 
+describe('warnings about backups in a bucket', () => {
   test('a server that is told to start empty although it has a bucket gets a warning', () => {
     expect(idsOf({ whenEmpty: WhenEmpty.startEmpty() })).toEqual(['server-starts-empty']);
     expect(idsOf({ whenEmpty: WhenEmpty.waitForChoice() })).toEqual([]);

@@ -1,12 +1,12 @@
 import { Chart, Cron, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { rendered, variablesOf } from './support';
+import { rendered, variablesOf, withUntestedBackups } from './support';
 import { ConnectOptions, Credentials, Metrics, Postgres, Redis, RedisProps, RestoreSource, Tls } from '../../src';
 import { sampledTest } from '../sample';
 
 const BASE = { version: '8.8.0', storage: Size.gibibytes(5), credentials: Credentials.fromSecretName('login') };
 const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(20) };
-const declare = (chart: Chart, props: Partial<RedisProps> = {}) => new Redis(chart, 'cache', { ...BASE, ...props });
+const declare = (chart: Chart, props: Partial<RedisProps> = {}) => withUntestedBackups(new Redis(chart, 'cache', { ...BASE, ...props }));
 const server = (props: Partial<RedisProps> = {}) => rendered((chart) => declare(chart, props));
 const shop = (chart: Chart, namespace?: string) =>
   new kplus.Deployment(chart, 'shop', { metadata: { namespace }, containers: [{ image: 'shop:1' }] });

@@ -4,7 +4,7 @@ import { Credentials, Etcd, Kafka, Nats, Redis, RestoreSource, ZooKeeper } from 
 
 const BASE = { storage: Size.gibibytes(5), credentials: Credentials.fromSecretName('login') };
 const REDIS = { ...BASE, version: '8.8.0' };
-const backup = { schedule: Cron.daily(), storage: Size.gibibytes(20) };
+const backup = { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(20) };
 const restoreFrom = RestoreSource.fromClaim('old-backups');
 
 test.each<[string, string, (chart: Chart) => unknown]>([

@@ -1,6 +1,6 @@
 import { App, Chart } from 'cdk8s';
 import { loadAll } from 'js-yaml';
-import type { Etcd } from '../../src';
+import type { Etcd, StatefulServer } from '../../src';
 
 /** Synthesizes a chart in the namespace prod. */
 export function rendered<T>(declare: (chart: Chart) => T) {
@@ -16,6 +16,18 @@ export function rendered<T>(declare: (chart: Chart) => T) {
 export function withOpenPeerPort(etcd: Etcd): Etcd {
   etcd.workload.acknowledge('server-peer-port-open', 'a test');
   return etcd;
+}
+
+/** Lets a Prometheus or a Memcached pass the synth without a NetworkPolicy. */
+export function withOpenPort<Server extends StatefulServer>(server: Server): Server {
+  server.workload.acknowledge('server-port-open', 'a test');
+  return server;
+}
+
+/** Lets a server with backups pass the synth without a trial restore. */
+export function withUntestedBackups<Server extends StatefulServer>(server: Server): Server {
+  server.workload.acknowledge('server-backup-untested', 'a test');
+  return server;
 }
 
 /** The variables of a container by name; one from a Secret as `<secret>/<key>`. */

@@ -140,7 +140,7 @@ describe('the peer port of etcd', () => {
 
   test('gets advice about the clients, about a running cluster, and about a policy outside the app', () => {
     expect(() => Testing.synth(declare('Etcd', {}).chart)).toThrow(
-      /clientPorts: \['client'\] }\), whose clients must list every client.*cannot be turned on in place.*a policy outside this app/,
+      /addNetworkPolicy\({ clients }\), whose clients must list every client.*cannot be turned on in place.*a policy outside this app/,
     );
   });
 
@@ -148,21 +148,21 @@ describe('the peer port of etcd', () => {
 
   test('stays closed to the listed clients if the user follows that advice', () => {
     const { chart } = declare('Etcd', {}, ({ workload }, scope) =>
-      workload.addNetworkPolicy({ clients: everyone(scope), clientPorts: ['client'] }),
+      workload.addNetworkPolicy({ clients: everyone(scope) }),
     );
     const { spec } = Testing.synth(chart).find(({ kind }) => kind === 'NetworkPolicy');
     expect(spec.ingress.slice(1)).toEqual([
-      { from: [{ namespaceSelector: {}, podSelector: {} }], ports: [{ port: 2379, protocol: 'TCP' }] },
+      { from: [{ namespaceSelector: {}, podSelector: {} }], ports: [2379, 2381].map((port) => ({ port, protocol: 'TCP' })) },
     ]);
   });
 
   test.each<[string, Afterwards]>([
-    ['db', ({ workload }, chart) => workload.addNetworkPolicy({ clients: everyone(chart) })],
+    ['db', ({ workload }, chart) => workload.addNetworkPolicy({ clients: everyone(chart), clientPorts: ['peer'] })],
     [
-      'db-members',
+      'open',
       (server, chart) => {
         server.restrictNetwork({ clients: everyone(chart) });
-        server.workload.addNetworkPolicy();
+        server.workload.addNetworkPolicy({ name: 'open', clients: everyone(chart), clientPorts: ['peer'] });
       },
     ],
   ])('gets advice to narrow the policy %s if that one opens it', (name, afterwards) => {

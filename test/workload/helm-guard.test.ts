@@ -13,7 +13,7 @@ function grownPostgres(app: App): Chart {
     storage: Size.gibibytes(1),
     growTo: Size.gibibytes(2),
     credentials: Credentials.fromSecretName('password'),
-    backup: { schedule: Cron.daily(), storage: Size.gibibytes(10) },
+    backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(10) },
   });
   return chart;
 }

@@ -66,7 +66,7 @@ describe('the rules', () => {
     const scope = chart();
     new Memcached(scope, 'cache', { version: '1.6.39', replicas: 2 });
     scope.node.tryRemoveChild('cache');
-    new Memcached(scope, 'cache', { version: '1.6.39', replicas: 3 });
+    new Memcached(scope, 'cache', { version: '1.6.39', replicas: 3 }).workload.addNetworkPolicy();
     expect(rendered(scope)['StatefulSet/cache'].spec.replicas).toBe(3);
   });
 

@@ -66,7 +66,7 @@ async function validateClass(plane: ControlPlane, tls: Tls, metrics: Metrics): P
     storage: Size.gibibytes(1),
     credentials: Credentials.fromSecretName('redis'),
     sentinel: {},
-    backup: { schedule: Cron.daily(), storage: Size.gibibytes(5) },
+    backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(5) },
     tls,
     metrics,
   });

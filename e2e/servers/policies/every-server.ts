@@ -113,8 +113,8 @@ function declareServers(scope: Construct): void {
   const nats = new Nats(scope, 'nats', { ...STORED, version: '2.14.5', credentials });
   nats.workload.addNetworkPolicy();
   nats.connect(client);
-  new Prometheus(scope, 'prometheus', { ...STORED, version: '3.13.2' });
-  new Memcached(scope, 'memcached', { ...ANY, version: '1.6.45' });
+  new Prometheus(scope, 'prometheus', { ...STORED, version: '3.13.2' }).workload.addNetworkPolicy();
+  new Memcached(scope, 'memcached', { ...ANY, version: '1.6.45' }).workload.addNetworkPolicy();
 }
 
 function declareSqlServers(scope: Construct, client: StatefulWorkload): void {

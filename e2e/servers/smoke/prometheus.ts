@@ -41,6 +41,7 @@ function declarePrometheus(chart: Chart): StatefulWorkload {
   return new Prometheus(chart, 'prometheus', {
     version: VERSION,
     replicas: PODS.length,
+    workload: { acknowledge: { 'server-port-open': 'a test' } },
     storage: Size.gibibytes(1),
     resources: { memory: { request: Size.mebibytes(512) } },
     config: { global: { scrape_interval: '10s' } },

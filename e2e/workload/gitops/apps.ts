@@ -59,6 +59,7 @@ function server(Server: ServerClass, props: object, variable: 'DOMAIN' | 'COUNT'
       const client = { metadata: { name: 'shop' }, replicas: 1, containers: [{ image: 'example.com/shop:1.0' }] };
       const deployment = new kplus.Deployment(chart, 'shop', client);
       declared.connect(deployment);
+      declared.workload.acknowledge('server-backup-untested', 'no backup runs');
       if (declared instanceof library.Postgres || declared instanceof library.MySql) addDatabases(declared, deployment);
     },
   };
@@ -169,7 +170,8 @@ export const APPS: readonly HealthyApp[] = [
 export function withBackups(version: string): HealthyApp['declare'] {
   const { storage, credentials } = DATA;
   const backup = { schedule: LEAP_DAY, storage };
-  return (chart) => new library.Redis(chart, 'db', { version, storage, credentials, backup });
+  const workload = { acknowledge: { 'server-backup-untested': 'no backup runs' } };
+  return (chart) => new library.Redis(chart, 'db', { version, storage, credentials, backup, workload });
 }
 
 /** A server with these added databases, whose CronJob does not run during the test. */

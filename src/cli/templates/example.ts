@@ -42,8 +42,8 @@ export function declaration(server: TemplateServer): string {
   const construction = `new ${className}(this, '${id}', {\n${props.map((prop) => `  ${prop},\n`).join('')}});`;
   if (!server.needsPolicy) return construction;
   return `const ${id} = ${construction}
-// The password does not protect the peer port, so this policy opens only the client port, to the pods of this namespace.
-${id}.workload.addNetworkPolicy({ clients: [kplus.Pods.all(this, 'clients')], clientPorts: ['client'] });`;
+// ${server.needsPassword ? 'The password does not protect the peer port' : 'The server has no password'}, so this policy admits only the pods of this namespace, as clients.
+${id}.workload.addNetworkPolicy({ clients: [kplus.Pods.all(this, 'clients')] });`;
 }
 
 /** The names that the example imports from cdk8s and from this package. */

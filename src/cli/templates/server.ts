@@ -20,7 +20,7 @@ export interface TemplateServer extends Template {
   readonly replicas?: number;
   /** Whether the example declares a database and a user for the application. */
   readonly hasDatabase?: boolean;
-  /** Whether only a NetworkPolicy keeps other pods from getting around the password. */
+  /** Whether only a NetworkPolicy keeps other pods out, because the server has no password, or they could get around it. */
   readonly needsPolicy?: boolean;
   /** The size of each pod's volume; undefined if the server stores no data. */
   readonly gibibytes?: number;

@@ -103,6 +103,7 @@ export const SERVERS: readonly TemplateServer[] = [
     className: 'Memcached',
     repository: 'memcached',
     version: '1.6.45',
+    needsPolicy: true,
     needsPassword: false,
     identities: `StatefulSet prod/memcached
   headless Service  memcached.prod.svc.cluster.local
@@ -223,6 +224,7 @@ export const SERVERS: readonly TemplateServer[] = [
     className: 'Prometheus',
     repository: 'quay.io/prometheus/prometheus',
     version: '3.13.2',
+    needsPolicy: true,
     gibibytes: 20,
     needsPassword: false,
     identities: `StatefulSet prod/prometheus

@@ -26,10 +26,11 @@ type UnassignedPart = Omit<OwnPart, 'set'>;
 const RUN_ONLY_WITH = new Map([
   ['restore-once.sh', 'RESTORE_ADDRESS'],
   ['copy.sh', 'RESTORE_ADDRESS'],
+  ['earlier-copy.sh', 'RESTORE_ADDRESS'],
   ['recovery.sh', 'RECOVERY'],
   ['load.sh', 'RECOVERY'],
 ]);
-const OF_RESTORE = /^(RESTORE_(ADDRESS|SOURCE)|ATTEMPT|SOURCE_(FILE|SERVER|NAMESPACE))$/;
+const OF_RESTORE = /^(RESTORE_(ADDRESS|SOURCE)|ATTEMPT|TLS_NAME|SOURCE_(FILE|SERVER|NAMESPACE))$/;
 
 /**
  * Records the changes to the built-in parts of server classes, which need no review: scripts that equal those in this

@@ -53,6 +53,8 @@ export interface Access {
   readonly readEndpoint?: Endpoint;
   /** Names of the container ports that a network policy opens to clients. */
   readonly ports: readonly string[];
+  /** Names of the ports that the members use among themselves, and that a network policy closes to listed clients. */
+  readonly memberPorts?: readonly string[];
   /** The password that clients get, if it is not the administrator's. */
   readonly credentials?: Credentials;
   /** The user that the password belongs to, if the default variables do not name it. */

@@ -74,6 +74,8 @@ export class ServerSet {
   /** The objects beside the workload, including those that the user has removed. */
   public readonly objects: ApiObject[] = [];
   public access!: Access;
+  /** How the administrator logs in. This differs from `access` if the server has the prop `database`. */
+  public administrator!: Access;
   private readonly services: string[] = [];
   private readonly volumeContents = new Map<string, VolumeContent>();
 
@@ -242,8 +244,10 @@ export class ServerSet {
   }
 
   /** Completes the server: records how clients reach it, and adds the Certificate now that all DNS names are known. */
-  public publish(access: Access): void {
+  public publish(access: Access, administrator: Access = access): void {
     this.access = access;
+    this.administrator = administrator;
+    this.workload._internals.services.memberPorts = access.memberPorts ?? [];
     this.addCertificate();
     this.declareAppProtocols();
     this.props.workload?.containers?.forEach((container) => this.workload.addContainer(container));

@@ -392,7 +392,7 @@ export interface PeerNetworkPolicyOptions {
   /**
    * Names of the container ports that the clients may use. With an empty list, they may use none.
    *
-   * @default - every port of every container
+   * @default - every port of every container, except those that a server class uses only among its members
    */
   readonly clientPorts?: string[];
 

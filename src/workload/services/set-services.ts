@@ -86,6 +86,8 @@ export class SetServices {
   private readonly policyChecks: PolicyCheck[] = [];
   /** The host name template that was passed to `addExternal()`. */
   public externalHost?: string;
+  /** The ports that a server class keeps from the `clients` of a NetworkPolicy, unless `clientPorts` names them. */
+  public memberPorts: readonly string[] = [];
   /** The names of the Services for clients. */
   public readonly clientNames: string[] = [];
   /** All references to container ports, for `problems()` to check. */
@@ -354,7 +356,7 @@ export class SetServices {
       selector: this.owner.matchLabels,
       ports: published,
       clients: clients.flatMap(policyPeer),
-      clientPorts: clientPorts && pick(published, clientPorts),
+      clientPorts: clientPorts ? pick(published, clientPorts) : published.filter(({ name }) => !this.memberPorts.includes(name!)),
       admitted: [...groups, ...admitted],
       jobs: this.jobs,
       upstreams: this.upstreamsOf(options),

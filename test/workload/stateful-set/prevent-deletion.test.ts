@@ -42,7 +42,7 @@ function addPostgres(chart: Chart, workload: StatefulWorkloadProps): Postgres {
     version: '17.10-trixie',
     storage,
     credentials: Credentials.fromSecretName('password'),
-    backup: { schedule: Cron.daily(), storage },
+    backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage },
     workload,
   });
 }

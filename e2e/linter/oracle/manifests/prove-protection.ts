@@ -44,7 +44,7 @@ const CASES: readonly Case[] = [
             replicas: 1,
             storage,
             credentials: Credentials.fromSecretName('password'),
-            backup: { schedule: Cron.daily(), storage },
+            backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage },
             workload: { preventDeletion: true },
           }),
       );

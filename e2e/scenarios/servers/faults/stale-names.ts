@@ -3,6 +3,7 @@ import type { TrialProps } from './driver';
 import { recover, stopAndLoseDisk } from './lost-disk';
 import { whileCountingConnections, whileNamesLeadTo, whileWriterAvoids } from './stale-records';
 import { Fault, Trial, withOnlyMembers } from './trial';
+import { acceptUntestedBackups } from './usual-props';
 import { LiveSet } from '../../support/live-set';
 import { otherNamespace } from '../../support/namespaces';
 import { nodeNames } from '../../support/nodes';
@@ -101,7 +102,11 @@ async function returnEmptyAndAlone(
 async function withEmptyNeighbor(trial: Trial, action: (neighbor: LiveSet) => Promise<void>): Promise<void> {
   const { context, driver, props, library } = trial;
   const { client } = context;
-  const { declared, objects } = context.synth((chart) => driver.declare(chart, NEIGHBOR, props, library).workload);
+  const { declared, objects } = context.synth((chart) => {
+ const neighbor = driver.declare(chart, NEIGHBOR, props, library);
+ acceptUntestedBackups(neighbor);
+ return neighbor.workload;
+});
   // The other objects are Secrets that both servers use.
   const own = objects.filter(({ metadata }) => metadata.name.startsWith(NEIGHBOR));
   const neighbor = await LiveSet.apply(context, { declared, objects: withOnlyMembers(own, [SECOND, LAST]) });

@@ -9,7 +9,7 @@ import { Authority } from './authority';
 import { volumeOf } from './disks';
 import type { DriverOf, FaultOf, TestedServer, TrialProps } from './driver';
 import { filledIn, pageBlock } from './page-commands';
-import { usualProps } from './usual-props';
+import { acceptUntestedBackups, usualProps } from './usual-props';
 import { Writer } from './writer';
 import * as thisCheckout from '../../../../src';
 import { signalContainersOf } from '../../../harness/cluster/node/ctr';
@@ -139,6 +139,7 @@ export class Trial {
       if (this.imageFacts) chart.node.setContext(this.library.ClusterContext.IMAGES, this.imageFacts);
       if (this.defaults) this.library.PlatformDefaults.of(chart).add(this.defaults);
       const server = this.driver.declare(chart, this.driver.name, { ...this.props, ...change }, this.library);
+      if (this.library === thisCheckout) acceptUntestedBackups(server);
       server.connect(this.writer.declare(chart));
       if (this.podFile) server.workload.addPodFile(this.podFile.path, this.podFile.template, { literals: [] });
       if (this.peersFile) {

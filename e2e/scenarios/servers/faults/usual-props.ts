@@ -1,6 +1,6 @@
 import { Size } from 'cdk8s';
 import type { DriverOf, TrialProps } from './driver';
-import { Credentials, Metrics, Tls } from '../../../../src';
+import { Credentials, Metrics, type StatefulServer, Tls } from '../../../../src';
 import { LEAP_DAY } from '../../support/leap-day';
 
 /** The props with which a server runs, unless a fault changes them. */
@@ -17,4 +17,9 @@ export function usualProps({
     metrics: Metrics.annotations(),
     backup: hasBackups ? { schedule: LEAP_DAY, keep: 1, storage: Size.gibibytes(1) } : undefined,
   };
+}
+
+/** The usual backups have no trial restore, because the first releases and etcd have none. */
+export function acceptUntestedBackups({ workload }: Pick<StatefulServer, 'workload'>): void {
+  workload.acknowledge('server-backup-untested', 'the tests restore the backups themselves');
 }

@@ -12,6 +12,7 @@ import { PATIENCE } from '../faults/trial';
 
 const POD = 'prometheus-0';
 const PROPS = {
+  workload: { acknowledge: { 'server-port-open': 'a test' } },
   version: '3.13.2',
   replicas: 1,
   storage: Size.gibibytes(20),

@@ -13,6 +13,7 @@ import { PageSteps } from '../faults/page-steps';
 
 const PODS = ['prometheus-0', 'prometheus-1'];
 const PROPS = {
+  workload: { acknowledge: { 'server-port-open': 'a test' } },
   version: '3.13.2',
   replicas: 2,
   storage: Size.gibibytes(20),

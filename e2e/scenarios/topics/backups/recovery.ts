@@ -246,7 +246,7 @@ const choices = scenario(
 const afterFailover = scenario(
   'recover-after-failover',
   REDIS,
-  'a backup that whenEmpty names while Redis has data is not restored later, even if the Sentinels have promoted the primary',
+  'a backup that whenEmpty names while Redis has data makes it wait after a later loss, even if the Sentinels have promoted the primary',
   async (fixture) => {
     await fixture.start({ replicas: 3, backup: { ...NEWEST.backup, keep: 7 } });
     await fixture.write('first');
@@ -259,7 +259,8 @@ const afterFailover = scenario(
     await fixture.apply({ backup: { whenEmpty: WhenEmpty.restoreBackup({ file }) } });
     await whenChoiceIsUsed(fixture);
     await fixture.loseVolumes();
-    await fixture.start();
+    await expectWait(fixture, /that choice may be out of date/);
+    await fixture.start(NEWEST);
     await fixture.assertWords('first', 'second');
   },
 );

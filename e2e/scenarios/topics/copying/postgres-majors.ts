@@ -7,6 +7,7 @@ import { likeAlpine } from '../../../harness/images/alpine';
 import { Scenario } from '../../runner/scenario';
 import { usualProps } from '../../servers/faults/usual-props';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
+import { LEAP_DAY } from '../../support/leap-day';
 
 const MEMBERS = ['db-0', 'db-1', 'db-2'];
 const IN_SHOP = 'PGDATABASE=shop';
@@ -59,7 +60,7 @@ function ofMajor(major: string, release: string): Scenario {
     slow: true,
     run: async (context) => {
       const fixture = await CopyFixture.open(context);
-      const { backup } = usualProps({ name: 'db', hasBackups: true });
+      const backup = { ...usualProps({ name: 'db', hasBackups: true }).backup!, verify: LEAP_DAY };
       const merge = (what: string, props: Partial<PostgresProps> = {}) =>
         fixture.merge(what, (chart) => new Postgres(chart, 'db', { ...SHOP, version, replicas: 3, backup, ...props }));
       await merge('three members');

@@ -28,7 +28,7 @@ export function* recoveryProblems(set: ServerSet, canRecover: boolean): Iterable
   if (!lack) yield* identityProblems(set, backup);
   if (!lack && backup.whenEmpty?._action === 'start-empty') yield startEmptyWarning();
   if (canRecover && !backup.verify) {
-    yield warning(BACKUP_UNTESTED, {
+    yield acceptableError(BACKUP_UNTESTED, {
       field: 'backup.verify',
       message: 'the backups are never tested, so one that cannot be restored is noticed only when it is needed',
       fix: "add verify: Cron.schedule({ minute: '0', hour: '4', weekDay: '0' }) to backup",

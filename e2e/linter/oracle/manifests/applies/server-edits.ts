@@ -21,13 +21,14 @@ const credentials = Credentials.fromSecretName('login');
 const storage = Size.gibibytes(8);
 const tls = Tls.fromSecretName('certificate');
 const DATA = { credentials, storage };
-const BACKUP = { schedule: Cron.daily(), storage };
+const BACKUP = { schedule: Cron.daily(), verify: Cron.weekly(), storage };
+const OPEN = { workload: { acknowledge: { 'server-port-open': 'a test' } } };
 const DATABASE = { name: 'shop', credentials: Credentials.fromSecretName('shop') };
 
 const POSTGRES: Server = [stateful.Postgres, { version: '17.11-trixie', ...DATA }];
 const REDIS: Server = [stateful.Redis, { version: '8.8.2', ...DATA }];
 const KAFKA: Server = [stateful.Kafka, { version: '4.3.1', ...DATA }];
-const PROMETHEUS: Server = [stateful.Prometheus, { version: '3.13.2', storage }];
+const PROMETHEUS: Server = [stateful.Prometheus, { version: '3.13.2', storage, ...OPEN }];
 const WITH_DATA: readonly Server[] = [
   POSTGRES,
   REDIS,
@@ -41,7 +42,7 @@ const NATS: Server = [stateful.Nats, { version: '2.14.5', ...DATA }];
 
 const having = ([create, props]: Server, more: Partial<ServerProps>): Server => [create, { ...props, ...more }];
 const inBucket = (access: stateful.BucketCredentials): stateful.BackupOptions => ({
-  schedule: Cron.daily(),
+  schedule: Cron.daily(), verify: Cron.weekly(),
   bucket: Bucket.s3({ name: 'backups', credentials: access }),
   whenEmpty: stateful.WhenEmpty.restoreNewest(),
 });
@@ -58,7 +59,7 @@ const EDITS: Edits = {
     [WITH_BACKUP, inBucket(BucketCredentials.fromSecretName('bucket'))],
     [WITH_BACKUP, inBucket(BucketCredentials.fromServiceAccountName('bucket'))],
   ],
-  cacheSize: [[[stateful.Memcached, { version: '1.6.45' }], Size.mebibytes(128)]],
+  cacheSize: [[[stateful.Memcached, { version: '1.6.45', ...OPEN }], Size.mebibytes(128)]],
   config: [[PROMETHEUS, { global: { scrape_interval: '10s' } }]],
   controllers: 'the voters of a running cluster must not change',
   credentials: [
