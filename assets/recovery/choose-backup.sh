@@ -4,6 +4,7 @@
 #   WHEN_EMPTY                        restore, wait or start-empty
 #   CHOSEN_FILE, CHOICE               the backup that whenEmpty names, and a hash of that prop
 #   RESTORE_ADDRESS, RESTORE_SOURCE, ATTEMPT  where restoreFrom is served, its hash, and restoreAttempt
+#   TLS_NAME                          as in restore-once.sh
 #   SOURCE_FILE                       the file that restoreFrom names
 #   SOURCE_SERVER, SOURCE_NAMESPACE   the server whose backups restoreFrom loads, if those backups are in the same bucket
 #   SOURCE_IS_OWN_CLAIM               set if restoreFrom loads the newest backup on the server's own PVC

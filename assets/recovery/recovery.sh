@@ -72,6 +72,8 @@ report_answer() {
 # may_create FILE: called by a primary that has found no member with data. Fails while the server has to wait. After a success, FILE is the
 # backup to load. If FILE does not exist, the server starts empty.
 may_create() {
+  # The sidecar verifies the pod of restoreFrom with this CA. A mount of its own would restart the server whenever that prop comes or goes.
+  [ ! -e /etc/tls/ca.crt ] || put "$RECOVERY/ca.crt" "$(cat /etc/tls/ca.crt)"
   answer=$(cat "$ANSWER" 2> /dev/null) || {
     [ -e "$REQUEST" ] || put "$REQUEST" first-data
     exit 1

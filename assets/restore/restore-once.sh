@@ -9,9 +9,11 @@
 #   ATTEMPT         the value of restoreAttempt. Each attempt has its own receipt
 #   READY_MEMBERS   a DNS name that exists while a member is ready
 #   ON_DEMAND       set if copy.sh writes the file when a member asks for it
+#   TLS_FOLDER      set if the server has tls. The file is then served only by transfer-tls.sh, which finds it in this folder
 #
 # A member has EVERY_MEMBER if all members load the data together, as the founders of an etcd cluster do. Each founder then gets a receipt
 # of its own, and the common receipt only says that the server has had a ready member.
+# A member of a server with tls has TLS_NAME, against which it verifies the serving pod. It never downloads the file in another way.
 set -eu
 . /scripts/flush.sh
 
@@ -19,6 +21,8 @@ PAGE=node_modules/cdk8s-stateful/docs/guides/copying.md
 RECEIPT=/receipt/attempt-${ATTEMPT:-}
 # The URLs are derived from the server's password, so only pods that have the password can use them.
 token=$(printf 'restore:%s' "${PASSWORD:-}" | sha256sum | cut -d ' ' -f 1)
+# The questions of the members show that token on the network, so a file that is served with TLS has another one.
+file_token=$(printf 'file:%s' "${PASSWORD:-}" | sha256sum | cut -d ' ' -f 1)
 
 # Logs why this script waits, whenever the reason changes.
 report() {
@@ -83,10 +87,19 @@ serve() {
   # With a read-only root file system, only /dev/shm is writable. The folder holds nothing but links.
   folder=$(mktemp -d 2> /dev/null || mktemp -d /dev/shm/restore.XXXXXX)
   mkdir "$folder/cgi-bin"
-  ln -s "$BACKUP_FILE" "$folder/$token"
   ln -s /scripts/restore-once.sh "$folder/cgi-bin/$token"
   watch_members &
+  if [ -n "${TLS_FOLDER:-}" ]; then
+    ln -sf "$BACKUP_FILE" "$TLS_FOLDER/data"
+    exec nc -ll -p "$1" -e /scripts/transfer-tls.sh dispatch "$folder"
+  fi
+  ln -s "$BACKUP_FILE" "$folder/$token"
   exec httpd -f -p "$1" -h "$folder"
+}
+
+# Runs beside serve, in the image of rclone.
+serve_with_tls() {
+  FILE_TOKEN=$file_token exec /scripts/transfer-tls.sh serve
 }
 
 # Succeeds if a member may load the file that it has downloaded for an earlier pod.
@@ -151,7 +164,11 @@ ask() {
 
 download() {
   report "Downloading the data."
-  get "$token" "$file.incomplete" && fsync_and_rename "$file.incomplete" "$file"
+  if [ -n "${TLS_NAME:-}" ]; then
+    TLS_NAME=$TLS_NAME FILE_TOKEN=$file_token /scripts/transfer-tls.sh download "$address" "$file.incomplete"
+  else
+    get "$token" "$file.incomplete"
+  fi && fsync_and_rename "$file.incomplete" "$file"
 }
 
 # refuse NEXT_ATTEMPT TIME: logs why the data is not loaded. Succeeds if the server has other members, from which this member may get data.
@@ -219,7 +236,9 @@ fetch() {
   fi
   mark_disk
   until try_to_fetch; do sleep 2; done
-  put "$volume/restore.address" "$address $token"
+  # The image of the server has no rclone, which fetch_after_failure needs. Only a copy is ever downloaded again.
+  if [ -n "${TLS_NAME:-}" ] && [ -e /scripts/copy.sh ]; then cp -f "$(command -v rclone)" "$volume/restore.rclone"; fi
+  put "$volume/restore.address" "$address $token${TLS_NAME:+ $TLS_NAME $file_token}"
   rm -f "$volume/restore.tried"
 }
 
@@ -230,7 +249,7 @@ fetch_after_failure() {
   if [ ! -s "$file" ] || [ ! -e "$volume/restore.address" ]; then return 0; fi
   if [ -e "$volume/restore.tried" ]; then
     echo "The last copy did not load, so the source is copied again."
-    read -r address token < "$volume/restore.address"
+    read -r address token TLS_NAME file_token < "$volume/restore.address"
     mark_disk
     until try_to_fetch; do sleep 2; done
   fi

@@ -32,7 +32,7 @@ export interface HelperPodOptions {
   /**
    * Resource requests and limits for each container that does not set its own.
    *
-   * The containers run one after another, so their requests do not add up, except for the two containers of a copy.
+   * The containers run one after another, so their requests do not add up, except for those of a copy or of a restore with `tls`.
    * Each resource that you set replaces the default for that resource.
    *
    * @default - requests of 50m CPU and 64Mi memory, no limits

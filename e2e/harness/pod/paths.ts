@@ -12,6 +12,7 @@ export const POD_FOLDERS: readonly string[] = [
   '/run/etcd',
   '/run/metrics',
   '/run/redis',
+  '/run/served',
   '/scripts',
   '/sys/fs/cgroup',
   '/tmp',

@@ -1,9 +1,10 @@
 import { doesNotMatch, match, ok, strictEqual } from 'assert';
 import { once } from 'events';
-import { chmodSync, copyFileSync, readFileSync } from 'fs';
+import { copyFileSync, readFileSync } from 'fs';
 import { createServer } from 'net';
 import { Chart, Cron, Size } from 'cdk8s';
 import type { Case } from './case';
+import { addCertificate } from './certificates';
 import { IMAGES, SINGLE } from './images';
 import { type LocalImage, Member, addressOf } from './member';
 import { sql, stop } from './postgres-members';
@@ -15,7 +16,6 @@ import { succeeded } from '../../harness/process/execute';
 import { freePort } from '../../harness/process/ports';
 import type { Run } from '../../harness/process/run';
 import { waitFor } from '../../harness/process/wait';
-import { Authority } from '../../scenarios/servers/faults/authority';
 
 const WITH_METRICS = { ...SINGLE, metrics: Metrics.annotations() };
 const SOCKET_FOLDERS = ['/var/run/postgresql', '/var/run/mysqld', '/run/redis'];
@@ -84,14 +84,7 @@ async function startPods(pods: readonly Member[], program = POSTGRES_EXPORTER): 
   return exporters;
 }
 
-function addCertificate(run: Run, pods: readonly Member[]): void {
-  const names = ['db-primary', 'db-0.db', 'db-1.db'].map((name) => `${name}.prod.svc.cluster.local`);
-  const files = Object.entries(new Authority(run.folder).issue(names));
-  for (const pod of pods) {
-    for (const [name, text] of files) pod.write(`etc/tls/${name}`, text);
-    chmodSync(pod.file('etc/tls/tls.key'), 0o600);
-  }
-}
+const CERTIFIED = ['db-primary', 'db-0.db', 'db-1.db'].map((name) => `${name}.prod.svc.cluster.local`);
 
 /** Returns what a server of the test receives while `act` runs. That server asks for a password as Postgres does. */
 async function receivedByMock(act: (address: string) => Promise<unknown>): Promise<string> {
@@ -109,7 +102,7 @@ async function receivedByMock(act: (address: string) => Promise<unknown>): Promi
 
 async function givesNoSession(run: Run, hasTls: boolean): Promise<void> {
   const pods = postgresMembers(run, { replicas: 2, tls: hasTls ? Tls.fromSecretName('db-tls') : undefined });
-  if (hasTls) addCertificate(run, pods);
+  if (hasTls) addCertificate(run, pods, CERTIFIED);
   const exporters = await startPods(pods);
   for (const [ordinal, exporter] of exporters.entries()) {
     const socket = { host: pods[ordinal].file('var/run/postgresql'), sslmode: 'disable' };

@@ -8,7 +8,7 @@ import { DATA_SERVERS, type DataServer, POSTGRES, untilSleeping } from './data-s
 import { Member } from './member';
 import { sql } from './postgres-members';
 import { startAll } from './redis-members';
-import { RestorePod } from './restore-pod';
+import { RestorePod, installRclone } from './restore-pod';
 import { type BackupOptions, RestoreSource } from '../../../src';
 import { runTool } from '../../harness/build/cached-folder';
 import { type RenderedContainer, type Variables, commandOf, containersIn, render } from '../../harness/pod/rendered';
@@ -247,6 +247,7 @@ export const PVC_BACKUP_CASES: readonly Case[] = [
     {
       title: `${server.name}: the empty backup after a lost disk fails its trial, and fromClaim() waits for a name`,
       image: server.image,
+      install: installRclone,
       test: (run: Run) => doubtsEmptyBackup(run, server),
     },
     {
@@ -258,6 +259,7 @@ export const PVC_BACKUP_CASES: readonly Case[] = [
   {
     title: 'Postgres: the backup PVC trusts a new origin that the user has accepted',
     image: POSTGRES.image,
+    install: installRclone,
     test: acceptsNewOrigin,
   },
   {

@@ -5,7 +5,7 @@ import { DATA_SERVERS, type DataServer, POSTGRES } from './data-servers';
 import { SINGLE } from './images';
 import { Member, addressOf } from './member';
 import { startAll } from './redis-members';
-import { RestorePod } from './restore-pod';
+import { RestorePod, installRclone } from './restore-pod';
 import { RestoreSource } from '../../../src';
 import { render } from '../../harness/pod/rendered';
 import type { Run } from '../../harness/process/run';
@@ -123,7 +123,7 @@ async function startsWithoutDns(move: Move): Promise<void> {
 
 function caseOf(server: DataServer, behaviour: string, test: (move: Move) => Promise<void>): Case {
   const title = `${server.name}: a server with an earlier copy ${behaviour}`;
-  return { title, image: server.image, test: (run) => test(new Move(run, server)) };
+  return { title, image: server.image, install: installRclone, test: (run) => test(new Move(run, server)) };
 }
 
 export const REPEATED_COPY_CASES: readonly Case[] = [

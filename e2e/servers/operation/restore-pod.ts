@@ -1,19 +1,27 @@
 import { mkdirSync, symlinkSync } from 'fs';
 import { join } from 'path';
 import type { LocalImage } from './member';
+import { RCLONE } from '../../../src/facts/catalogs/helper-images';
 import { cachedFolder, runTool } from '../../harness/build/cached-folder';
+import { condaPackages } from '../../harness/build/conda-packages';
 import { LocalPod } from '../../harness/pod/local-pod';
 import { containersIn } from '../../harness/pod/rendered';
 import type { RunningProcess } from '../../harness/process/processes';
 import type { Run } from '../../harness/process/run';
 import { NOT_ROOT } from '../../linter/settings/postgres';
 
+/** Returns the path of the program. */
+export function installRclone(): string {
+  return join(condaPackages(`rclone=${RCLONE.split(':')[1]}`), 'bin/rclone');
+}
+
 /** The programs of the helper images that this machine may lack. */
 function helperPrograms(): string {
   const busybox = runTool('which', 'busybox').trim();
-  return cachedFolder('restore-programs', busybox, (folder) => {
+  const links = Object.entries({ httpd: busybox, nc: busybox, rclone: installRclone() });
+  return cachedFolder('restore-programs', JSON.stringify(links), (folder) => {
     mkdirSync(folder, { recursive: true });
-    symlinkSync(busybox, join(folder, 'httpd'));
+    for (const [name, target] of links) symlinkSync(target, join(folder, name));
   });
 }
 

@@ -7,6 +7,7 @@
 import { writeFileSync } from 'fs';
 import type { Case } from './case';
 import { CONNECTION_CASES } from './connections';
+import { ENCRYPTED_RESTORE_CASES } from './encrypted-restores';
 import { ETCD_RESTORE_CASES } from './etcd-restores';
 import { EXPORTER_CASES } from './exporters';
 import { GUARD_CASES } from './guards';
@@ -36,6 +37,7 @@ const CASES: readonly Case[] = [
   ...MIGRATION_CASES,
   ...PVC_BACKUP_CASES,
   ...REPEATED_COPY_CASES,
+  ...ENCRYPTED_RESTORE_CASES,
   ...IMAGE_CASES,
   ...LOGIN_CASES,
   ...MEMBER_CASES,
@@ -73,7 +75,10 @@ function declareTests(): void {
 }
 
 async function runWithoutNetwork(): Promise<void> {
-  for (const { image } of CASES.filter(({ title }) => isSelected(title))) image.install();
+  for (const { image, install } of CASES.filter(({ title }) => isSelected(title))) {
+    image.install();
+    install?.();
+  }
   const command = withLoopbackAlone(['unshare', '--mount', ...thisCommand()]);
   process.exitCode = await new RunInside(command, { env: { [INSIDE]: 'true' }, what: 'the cases', limit: 3600 }).ended;
 }

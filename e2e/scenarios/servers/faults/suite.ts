@@ -12,6 +12,7 @@ import { writeFaultsPage } from '../../../harness/tables/faults-table';
 import { Context } from '../../runner/context';
 import { Scenario } from '../../runner/scenario';
 import { nodeNames, uncordon } from '../../support/nodes';
+import { rcloneImage } from '../../support/s3';
 
 export interface SuiteOptions {
   /** Ids of drivers, with commas between them, or `all`. */
@@ -70,6 +71,8 @@ export function faultScenario(driver: Driver, names?: readonly string[], options
       ...driver.images(),
       ...faults.flatMap((fault) => fault.images?.(driver) ?? []),
       { ...busybox(), name: BUSYBOX },
+      // With tls, restoreFrom needs rclone.
+      ...(driver.hasBackups ? [rcloneImage()] : []),
     ],
     packages: driver.packages,
     ours: true,

@@ -74,8 +74,8 @@ export function withBucketDownload(set: ServerSet, source?: RestoreOrigin): Rest
   return { ...source, download: steps.step('download', ['download', ...file]), serviceAccount: steps.serviceAccount };
 }
 
-export function rcloneImage(set: ServerSet, bucket: Bucket): string {
-  return bucket._options.image ?? set.mirrored(RCLONE);
+export function rcloneImage(set: ServerSet, bucket?: Bucket): string {
+  return bucket?._options?.image ?? set.mirrored(RCLONE);
 }
 
 /**

@@ -30,6 +30,8 @@ type VariableValues = Record<string, string | undefined>;
 export interface ServedSource {
   readonly address: string;
   readonly hash: string;
+  /** With `tls`, the name against which the serving pod is verified. */
+  readonly tlsName?: string;
 }
 
 /** Whether the members get the sidecar that fetches backups from the bucket. */
@@ -125,9 +127,9 @@ function addSettings(set: ServerSet, bucket: Bucket, source?: ServedSource): kpl
   return { path: '/recovery', volume, readOnly: true };
 }
 
-function sourceVariables(set: ServerSet, bucket: Bucket, { address, hash }: ServedSource): VariableValues {
+function sourceVariables(set: ServerSet, bucket: Bucket, { address, hash, tlsName }: ServedSource): VariableValues {
   const attempt = `${set.props.restoreAttempt ?? 1}`;
-  return { RESTORE_ADDRESS: address, RESTORE_SOURCE: hash, ATTEMPT: attempt, ...ageVariables(set, bucket) };
+  return { RESTORE_ADDRESS: address, RESTORE_SOURCE: hash, ATTEMPT: attempt, TLS_NAME: tlsName, ...ageVariables(set, bucket) };
 }
 
 /** Variables with which choose-backup.sh decides whether `restoreFrom` is older than the server's own backups. */

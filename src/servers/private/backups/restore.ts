@@ -1,6 +1,6 @@
 import * as kplus from 'cdk8s-plus-28';
 import { BACKUP_FOLDER, claimVolume, withBackup } from './backup-volume';
-import { withBucketDownload } from './bucket-steps';
+import { rcloneImage, withBucketDownload } from './bucket-steps';
 import { addRecovery, hasRecovery } from './recovery';
 import { recoveryProblems } from './recovery-problems';
 import { type Receipt, addReceipt } from './restore-receipt';
@@ -16,6 +16,9 @@ import { helperLabels } from '../helper-labels';
 import { helperTemplate, stepResources } from '../helper-pod';
 import { type Destination, bucketDestination, networkOf } from '../server-network';
 import type { ServerSet } from '../server-set';
+
+/** The folder through which the container `serve` tells the container `tls` which file to serve. */
+const TLS_FOLDER = '/run/served';
 
 /** Describes how a server class receives the backup that it starts from. */
 export interface RestoreMethod {
@@ -45,11 +48,12 @@ export function addRestore(set: ServerSet, method: RestoreMethod): void {
   const scratch = restoreScratchOf(set);
   set.report(...recoveryProblems(set, method.loader !== undefined));
   if (method.loader && hasRecovery(set)) {
-    addRecovery(set, method.loader, receipt && { address: transferAddress(set), hash: receipt.sourceHash });
+    addRecovery(set, method.loader, receipt && { address: transferAddress(set), hash: receipt.sourceHash, tlsName: tlsNameOf(set) });
   } else if (receipt) {
     addFetch(set, method, receipt);
   }
   if (!source || !receipt) return;
+  if (set.tlsSecret) set.addScripts('restore/transfer-tls.sh', 'common/renewal.sh');
   // The variable is in the pod template, so that removing the option restarts a server that has the data of a trial.
   if (source.server?.allowWriters) {
     set.workload.containers[0].env.addVariable(ALLOW_WRITERS_ENV, kplus.EnvValue.fromValue('allowed'));
@@ -69,6 +73,18 @@ function transferAddress(set: ServerSet): string {
   return `${set.serviceHost(restoreName(set.name))}:${TRANSFER_PORT}`;
 }
 
+/** The name against which the members verify the serving pod. Backups and clients already need it in the certificate. */
+function tlsNameOf({ tlsSecret, access }: ServerSet): string | undefined {
+  return tlsSecret && access.endpoint.hostname;
+}
+
+/** What a container of `transfer()` needs to move the file with TLS, which BusyBox cannot do. */
+function withRclone(set: ServerSet): Pick<kplus.ContainerProps, 'image' | 'resources'> {
+  const { backup, restoreFrom, restorePod } = set.props;
+  const bucket = restoreFrom!._source.inBucket?.bucket ?? backup?.bucket;
+  return { image: rcloneImage(set, bucket), resources: stepResources(set, 'download', restorePod) };
+}
+
 /** The container that serves or fetches the backup, depending on `args[0]`. */
 function transfer(set: ServerSet, args: string[], variables?: Variables) {
   return {
@@ -86,9 +102,11 @@ function addFetch(set: ServerSet, { file, unless, everyMember }: RestoreMethod, 
     ...transfer(set, ['fetch', transferAddress(set), file, unless, member], {
       RESTORE_SOURCE: receipt.sourceHash,
       EVERY_MEMBER: everyMember ? 'true' : undefined,
+      TLS_NAME: tlsNameOf(set),
     }),
+    ...(set.tlsSecret && withRclone(set)),
     name: FETCH_CONTAINER,
-    volumeMounts: [...set.mounts.data, ...set.mounts.scripts],
+    volumeMounts: [...set.mounts.data, ...set.mounts.scripts, ...set.mounts.tls],
   });
 }
 
@@ -104,14 +122,21 @@ function servingTemplate(
       ? set.emptyDir('backup', BACKUP_FOLDER).volume
       : claimVolume(set, 'RestoreVolume', source.claimName);
   const path = `${BACKUP_FOLDER}/${set.literal(source.file)}`;
+  const forTls = set.tlsSecret ? [set.emptyDir('served', TLS_FOLDER)] : [];
   const serve = {
     ...transfer(set, ['serve', `${TRANSFER_PORT}`], {
       ...receipt.variables,
       ON_DEMAND: source.server && 'copy',
+      TLS_FOLDER: set.tlsSecret && TLS_FOLDER,
     }),
-    volumeMounts: [...set.mounts.scripts, receipt.mount],
+    volumeMounts: [...set.mounts.scripts, receipt.mount, ...forTls],
   };
   const steps = [withBackup(serve, volume, path, source.server ? undefined : true)];
+  if (set.tlsSecret) {
+    const volumeMounts = [...set.mounts.scripts, ...set.mounts.tls, ...forTls];
+    const tls = { ...transfer(set, ['serve_with_tls'], { TLS_FOLDER }), ...withRclone(set), name: 'tls', volumeMounts };
+    steps.push(withBackup(tls, volume, path, true));
+  }
   if (source.download) steps.unshift(withBackup({ name: 'download', task: 'data', ...source.download }, volume, path));
   // The copy container runs beside the serving one, so that the source is read only when a member is about to load it.
   if (source.server) {
@@ -120,7 +145,7 @@ function servingTemplate(
   return helperTemplate(set, {
     role: 'restore',
     steps,
-    together: source.server ? 2 : 1,
+    together: steps.length - (source.download ? 1 : 0),
     serviceAccount: source.serviceAccount,
     options: set.props.restorePod,
     field: 'restorePod',
