@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Functions for what a new image leaves out of date: the collations and the extensions of existing databases. The caller must have sourced
-# rights.sh.
+# Functions for what a new image leaves out of date: the collations, the extensions and some indexes of existing databases. The caller
+# must have sourced rights.sh.
 # e2e/servers/operation/postgres-image.ts tests this.
 
 # An SQL condition for a row of pg_database. Another release of the system's libraries may sort text differently, and indexes on text then
@@ -50,4 +50,29 @@ report_all_extensions() {
   local database
   as_administrator postgres --command='SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY 1' |
     while IFS= read -r database; do report_extensions "$database"; done
+}
+
+# These extensions sort bytes as the C type char, which is signed on x86 and unsigned on Arm. Their indexes miss rows on the other kind.
+# See https://hackorum.dev/topics/49510
+reindex_for_processor() {
+  as_administrator "$1" --file=- <<'END'
+SELECT DISTINCT format('REINDEX INDEX %s', indexrelid::regclass),
+  format('SELECT %L', format('The index %s in %s was rebuilt, because the server has moved to another kind of processor.', indexrelid::regclass, current_database()))
+FROM pg_index JOIN pg_class ON pg_class.oid = indexrelid AND relkind = 'i' AND relpersistence <> 't'
+  JOIN pg_depend ON classid = 'pg_opclass'::regclass AND objid = ANY (indclass) AND deptype = 'e'
+  JOIN pg_extension ON pg_extension.oid = refobjid AND extname IN ('pg_trgm', 'pg_bigm', 'ltree') \gexec
+END
+}
+
+# The note is in the data folder, so that a standby's copy has it too. It says "mixed" during the rebuild, in case the server moves back.
+follow_processor() {
+  local note=$PGDATA/cdk8s-processor processor databases database
+  processor=$(uname -m)
+  [ "$(cat "$note" 2> /dev/null)" != "$processor" ] || return 0
+  if [ -e "$note" ]; then
+    echo mixed > "$note" && sync "$note" || return
+    databases=$(as_administrator postgres --command='SELECT datname FROM pg_database WHERE datallowconn') || return
+    while IFS= read -r database; do reindex_for_processor "$database" || return; done <<< "$databases"
+  fi
+  echo "$processor" > "$note"
 }

@@ -58,6 +58,8 @@ if is_primary; then
   report_collations
   until set_accounts; do sleep 10; done
   report_all_extensions
+  # A rebuild can take long, and the slots need their upkeep meanwhile.
+  until follow_processor; do sleep 60; done &
 fi
 
 outdated=unknown

@@ -1,5 +1,5 @@
 import { deepStrictEqual, doesNotMatch, match, rejects, strictEqual } from 'assert';
-import { existsSync } from 'fs';
+import { existsSync, readFileSync } from 'fs';
 import type { Case } from './case';
 import { IMAGES, SINGLE } from './images';
 import { Member } from './member';
@@ -131,6 +131,30 @@ async function logicalSlotBlocksStart(run: Run): Promise<void> {
   await startServer(run);
 }
 
+async function indexesFollowProcessor(run: Run): Promise<void> {
+  const pod = await startServer(run);
+  const note = `${await sql(pod, 'postgres', 'SHOW data_directory')}/cdk8s-processor`;
+  await sql(
+    pod,
+    'postgres',
+    `${TABLE}; CREATE EXTENSION pg_trgm; CREATE EXTENSION ltree; CREATE TABLE paths (path ltree);
+    CREATE INDEX trigrams ON names USING gin (name gin_trgm_ops); CREATE INDEX tree ON paths USING gist (path)`,
+  );
+  const rebuilt = () =>
+    sql(
+      pod,
+      'postgres',
+      "SELECT relname FROM pg_class WHERE relkind = 'i' AND oid >= 16384 AND relfilenode <> oid ORDER BY 1",
+    );
+  await waitFor('the note', 60, () => existsSync(note));
+
+  pod.write('bin/uname', '#!/bin/sh\necho another\n');
+  const log = await restart(pod);
+  await waitFor('the rebuild', 60, () => readFileSync(note, 'utf8') === 'another\n');
+  strictEqual(await rebuilt(), 'tree\ntrigrams');
+  match(log(), /The index public.trigrams in postgres was rebuilt/);
+}
+
 export const IMAGE_CASES: readonly Case[] = Object.entries({
   'Postgres: after a change of the collation, the log names the databases to repair once, and addDatabase() works':
     unusedDatabasesAreRefreshed,
@@ -142,4 +166,5 @@ export const IMAGE_CASES: readonly Case[] = Object.entries({
     outdatedExtensionsAreLogged,
   'Postgres: with a lower wal_level, the server starts only after its logical slots are dropped':
     logicalSlotBlocksStart,
+  'Postgres: on another kind of processor, the indexes that depend on it are rebuilt': indexesFollowProcessor,
 }).map(([title, test]) => ({ title, image: IMAGES.postgres, test }));
