@@ -50,7 +50,7 @@ append_omissions() {
   local lines
   note_omissions_of_database && [ -s "$notes/omissions" ] || return 0
   lines=$(as_omissions "$kind" < "$notes/omissions")
-  printf '%s\n' "$lines" >&2
+  sed "/^$EPOCH /d" <<< "$lines" >&2
   as_comments "$lines" | gzip >> "$1"
 }
 

@@ -18,12 +18,17 @@ EXTENSION_OWNERS="
   SELECT format('the owner %s of the extension %s in %s, which postgres will own', rolname, extname, current_database())
   FROM pg_extension JOIN pg_roles ON pg_roles.oid = extowner WHERE pg_extension.oid >= 16384 AND rolname <> 'postgres'"
 
+# The beginning of a line that is no omission, but tells the load where the transaction IDs must continue.
+EPOCH='cdk8s-stateful epoch'
+
+# Stored transaction IDs of 64 bits stay in order if the loading server begins a later epoch. That does not help those of 32 bits.
 # The recursion adds the arrays and domains of these types. Inherited columns are named with their parent.
 TRANSACTION_ID_COLUMNS="
-  WITH RECURSIVE derived AS (SELECT oid, typelem, typbasetype FROM pg_type WHERE typelem <> 0 OR typbasetype <> 0), types (id) AS (
-    SELECT oid FROM pg_type WHERE typname IN ('xid', 'xid8', 'pg_snapshot', 'txid_snapshot') AND oid < 16384
-    UNION SELECT derived.oid FROM derived JOIN types ON id = greatest(typelem, typbasetype))
-  SELECT format('the counter of transaction IDs, so the values of the column %s.%I in %s cannot be compared with new IDs', attrelid::regclass, attname, current_database())
+  WITH RECURSIVE derived AS (SELECT oid, typelem, typbasetype FROM pg_type WHERE typelem <> 0 OR typbasetype <> 0), types (id, has_epoch) AS (
+    SELECT oid, typname <> 'xid' FROM pg_type WHERE typname IN ('xid', 'xid8', 'pg_snapshot', 'txid_snapshot') AND oid < 16384
+    UNION SELECT derived.oid, has_epoch FROM derived JOIN types ON id = greatest(typelem, typbasetype))
+  SELECT DISTINCT CASE WHEN atttypid = ANY (ARRAY(SELECT id FROM types WHERE has_epoch)) THEN '$EPOCH ' || (txid_snapshot_xmax(txid_current_snapshot()) >> 32)
+    ELSE format('the counter of transaction IDs, so the values of the column %s.%I in %s cannot be compared with new IDs', attrelid::regclass, attname, current_database()) END
   FROM pg_attribute WHERE atttypid = ANY (ARRAY(SELECT id FROM types)) AND attnum > 0 AND attislocal AND attrelid >= 16384
     AND (SELECT relkind IN ('r', 'p') AND relpersistence <> 't' FROM pg_class WHERE oid = attrelid)"
 
@@ -53,7 +58,7 @@ note_omissions_of_database() {
 
 # as_omissions backup|copy: turns each line into a sentence. A carriage return in a name would end the comment that holds the sentence.
 as_omissions() {
-  tr -d '\r' | LC_ALL=C sed "s/.*/The $1 leaves out &./"
+  tr -d '\r' | LC_ALL=C sed "/^$EPOCH [0-9]*\$/!s/.*/The $1 leaves out &./"
 }
 
 # as_comments LINES: the omissions go into the dump, so that the server that loads it can log them too. Its log outlasts that of this pod.

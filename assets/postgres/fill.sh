@@ -216,7 +216,8 @@ analyze() {
 restore() {
   local -x LOAD_OPTIONS PGOPTIONS
   # With array_nulls=off, the NULL in an array would be loaded as the text "NULL". pg_dump does not set it.
-  LOAD_OPTIONS="$(sql --command="$NO_LIMITS_QUERY") $OWN_ROLE -c array_nulls=on"
+  # TimescaleDB would take the statements for its own catalog and chunks as those of a user. Other servers ignore its setting.
+  LOAD_OPTIONS="$(sql --command="$NO_LIMITS_QUERY") $OWN_ROLE -c array_nulls=on -c timescaledb.restoring=on"
   PGOPTIONS=$LOAD_OPTIONS
   echo "Restoring the backup."
   /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start tries again from the beginning."
@@ -235,6 +236,13 @@ run_init_scripts() {
       *) bash -e "$file" ;;
     esac || fail "$file has failed. The next start tries again from the beginning."
   done
+}
+
+# begin_epoch NUMBER: a new server counts its transactions from the beginning, so their IDs would sort before those that the dump has stored.
+# See https://www.postgresql.org/docs/17/app-pgresetwal.html
+begin_epoch() {
+  pg_resetwal "--epoch=$1" "$NEW" > /dev/null
+  echo "The data has stored transaction IDs, so new ones begin with the epoch $1."
 }
 
 create() {
@@ -258,6 +266,7 @@ create() {
     run_init_scripts
   fi
   stop_server
+  if [ -e "$BACKUP" ] && [ -s "$PGHOST/epoch" ]; then begin_epoch $(($(cat "$PGHOST/epoch") + 1)); fi
 }
 
 # Succeeds once the primary knows where its data comes from. Every attempt asks the members again, because a member may get its volume back

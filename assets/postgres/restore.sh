@@ -22,6 +22,8 @@ CREATION="^(-- )?CREATE DATABASE $NAME WITH "
 # The comments in which a dump names what it lacks. dump-omissions.sh and dump-check.sh write them.
 LEFT_OUT='The (copy|backup) leaves out '
 INCOMPLETE='cdk8s-stateful incomplete '
+# dump-omissions.sh writes this comment if a table stores transaction IDs.
+EPOCH='cdk8s-stateful epoch '
 # Matches the end of a statement that sets the options of a column, up to the option pg_attver.
 COLUMN_VERSION='( SET \(([a-z_]+=[^ ,]+, )*)pg_attver=[0-9]+'
 REPACK_TRIGGER='^CREATE TRIGGER "?(z_)?repack_trigger"? '
@@ -67,7 +69,7 @@ write_outline() {
   statements | sed -nE -e '1s/.*/first line\n&/p' -e "/^ALTER /{/$COLUMN_VERSION/s/.*/column version/p;}" \
     -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
     -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA|TABLESPACE) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
-    -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
+    -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|-- $EPOCH|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
     -e "/$REPACK_TRIGGER/p" -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
 }
 
@@ -421,6 +423,8 @@ else
 fi
 if has "$REPACK_TRIGGER"; then drop_repack_triggers; fi
 name_what_the_dump_lacks
+# fill.sh begins the next epoch, which it can do only while the server is stopped.
+sed -nE "s/^-- $EPOCH([0-9]{1,9})\$/\1/p" "$OUTLINE" | sort -n | tail -n 1 > "$PGHOST/epoch"
 fit_roles
 as_administrator postgres --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/loaded.sql
 rm "$OUTLINE" "$PROPERTIES"

@@ -152,10 +152,10 @@ describe('a Postgres image with extensions', () => {
     ['restoreFrom', { image: TIMESCALE, restoreFrom: RestoreSource.fromClaim('old') }],
     ['backup', { image: 'example.com/db:3', settings: { shared_preload_libraries: 'timescaledb' }, backup }],
   ])(
-    'TimescaleDB gets an error with the prop %s, because its hypertables cannot be restored (case %#)',
+    'TimescaleDB gets an error with the prop %s, because not all of its data may be restored (case %#)',
     (field, props) => {
       expect(errorsOf('Postgres', props)).toEqual([
-        expect.stringMatching(`^server-image-limited: ${field}: .* whose hypertables this class cannot restore`),
+        expect.stringMatching(`^server-image-limited: ${field}: .* whose compressed chunks`),
       ]);
     },
   );

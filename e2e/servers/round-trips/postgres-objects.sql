@@ -56,8 +56,8 @@ CREATE PUBLICATION new_letters FOR TABLE letters (id) WHERE (id > 1) WITH (publi
 
 -- What a dump cannot hold
 CREATE EXTENSION citext;
-CREATE DOMAIN "transaction" AS xid8;
-CREATE TABLE outbox (written xid8, earlier "transaction"[]);
+CREATE DOMAIN "transaction" AS xid;
+CREATE TABLE outbox (written xid, earlier "transaction"[]);
 CREATE FUNCTION with_tax(net int) RETURNS int IMMUTABLE RETURN net + 16;
 CREATE TABLE bills (net int, total int GENERATED ALWAYS AS (with_tax(net)) STORED);
 INSERT INTO bills VALUES (100);

@@ -17,6 +17,7 @@ const PROGRAMS = [
   'initdb',
   'psql',
   'pg_basebackup',
+  'pg_resetwal',
   'pg_controldata',
   'pg_ctl',
   'pg_dump',

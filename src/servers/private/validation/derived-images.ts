@@ -30,12 +30,12 @@ export function* derivedImageWarnings(
       fix: `write settings: { shared_preload_libraries: '${libraries}' }`,
     });
   }
-  // A restore would have to call timescaledb_pre_restore() and timescaledb_post_restore() in each database.
+  // Plain hypertables load. Debian's build, which the tests use, has neither compression nor continuous aggregates.
   const hasTimescale = TIMESCALE.test(name) || /\btimescaledb\b/.test(preloaded);
   if (hasTimescale && (backup || restoreFrom)) {
     yield acceptableError(IMAGE_LIMITED, {
       field: backup ? 'backup' : 'restoreFrom',
-      message: `${image} contains TimescaleDB, whose hypertables this class cannot restore from a backup or copy from another server`,
+      message: `${image} contains TimescaleDB, whose compressed chunks and continuous aggregates may not come back from a backup or a copy, and which loads a dump only with the version that wrote it`,
       fix: "back up and restore this server with volume snapshots, or with TimescaleDB's own procedure",
     });
   }
