@@ -7,6 +7,7 @@
 # restore.
 # A file NAME.verified says that the backup NAME has passed a trial restore. A file NAME.empty-tables lists the tables that a migration may
 # have falsified in it, and a backup without that file is clean. NAME.dump-1 and NAME.dump-2 are earlier dumps that dump-check.sh has kept.
+# NAME.changed-values lists the columns whose values a restore changes. It has no bearing on which backups are kept.
 #
 # Besides backups, the folder has notes, which are empty files:
 #   NAME.loaded-TIME-CLUSTER    a user replaced the server's data with NAME, so backups before TIME contain abandoned data. NAME is a file in

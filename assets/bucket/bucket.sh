@@ -4,6 +4,7 @@
 #   NAMESPACE, SERVER       the server that the backups belong to
 #   BACKUP_FILE             the path of the backup in this pod
 #   EMPTY_TABLES_EXIT_CODE  set in the last step of a backup of a SQL server, see empty-tables.sh
+#   CHANGED_VALUES_EXIT_CODE  the same for MySQL and MariaDB, see changed-values.sh
 #   RCLONE_*                settings of rclone
 set -eu
 . /scripts/bucket-files.sh
@@ -104,6 +105,7 @@ put() {
 # put_backup FILE NAME: the list of a backup's changed tables goes first, so that such a backup never counts as a clean one.
 put_backup() {
   [ ! -e "$1.empty-tables" ] || put "$1.empty-tables" "$2.empty-tables" || return
+  [ ! -e "$1.changed-values" ] || put "$1.changed-values" "$2.changed-values" || return
   put "$1" "$2" || return
   for suffix in dump-1 dump-2; do
     [ -e "$1.$suffix" ] || continue
@@ -156,13 +158,14 @@ prune() {
       foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
       outdated)
         delete "$name"
-        for mark in "$name.verified" "$name.empty-tables" "$name.dump-1" "$name.dump-2"; do
+        for mark in "$name.verified" "$name.empty-tables" "$name.changed-values" "$name.dump-1" "$name.dump-2"; do
           if has_file "$listing" "$mark"; then delete "$mark"; fi
         done
         ;;
     esac
   done
   [ -n "$(newest_in_series "$listing" "$(cluster_id)")" ] || echo "Warning: $(wait_warning)"
+  [ -z "${CHANGED_VALUES_EXIT_CODE:-}" ] || /scripts/changed-values.sh "$CHANGED_VALUES_EXIT_CODE"
   [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
 }
 

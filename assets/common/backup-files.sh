@@ -36,9 +36,11 @@ commit() {
   flush "$BACKUP_FILE"
   [ ! -e /notes/origin ] || cp /notes/origin "$BACKUP_FILE.origin" || echo "Warning: the origin of this backup cannot be noted, for the reason above." >&2
   # The last step has no access to this folder if the backup goes to a bucket.
-  if [ -d /notes ] && [ -e "$BACKUP_FILE.empty-tables" ]; then cp "$BACKUP_FILE.empty-tables" /notes/empty-tables; fi
-  # After a migration, dump-check.sh may leave a list of tables, and earlier dumps. These files move first, so that the backup never lacks them.
-  for suffix in origin empty-tables dump-1 dump-2; do
+  for note in empty-tables changed-values; do
+    if [ -d /notes ] && [ -e "$BACKUP_FILE.$note" ]; then cp "$BACKUP_FILE.$note" "/notes/$note"; fi
+  done
+  # The dump may leave lists of tables or columns, and earlier dumps. These files move first, so that the backup never lacks them.
+  for suffix in origin empty-tables changed-values dump-1 dump-2; do
     [ -e "$BACKUP_FILE.$suffix" ] || continue
     flush "$BACKUP_FILE.$suffix"
     mv "$BACKUP_FILE.$suffix" "$name.$suffix"
@@ -117,7 +119,7 @@ verdicts() {
 
 # delete BACKUP
 delete() {
-  rm -f "$1" "$1.origin" "$1.empty-tables" "$1".dump-[12]
+  rm -f "$1" "$1.origin" "$1.empty-tables" "$1.changed-values" "$1".dump-[12]
 }
 
 # make_room SERVER EXTENSION KEEP: a PVC that was sized for KEEP backups may lack the room for those of earlier days, so only these give way.
@@ -155,6 +157,7 @@ prune() {
   store_accepted_origin
   doubt=$(doubt_about_latest)
   [ -z "$doubt" ] || echo "Warning: $doubt"
+  [ -z "${CHANGED_VALUES_EXIT_CODE:-}" ] || /scripts/changed-values.sh "$CHANGED_VALUES_EXIT_CODE"
   [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
 }
 

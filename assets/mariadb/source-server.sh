@@ -56,8 +56,12 @@ dump_databases() {
   if [ "$(query "SELECT COUNT(*) FROM information_schema.tables WHERE table_type = 'SYSTEM VERSIONED'")" != 0 ]; then
     history=$(history_option query "table_schema IN ($(listed))")
   fi
+  print_databases
+}
+
+run_dump() {
   mariadb-dump "${LOGIN[@]}" --max-allowed-packet=1G --max-statement-time=0 --single-transaction --no-tablespaces \
-    --routines --events --hex-blob "$history" --databases -- "${databases[@]}"
+    --routines --events --hex-blob "$history" "$@" --databases -- "${databases[@]}"
 }
 
 name_differences() {

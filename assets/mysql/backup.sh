@@ -5,22 +5,30 @@ set -euo pipefail
 . /scripts/login.sh
 . /scripts/dump-check.sh
 . /scripts/dump-omissions.sh
+. /scripts/dump-values.sh
 
 dumped_tables="table_schema NOT IN ($SYSTEM_DATABASES)"
 
+connect() {
+  client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" "$@"
+}
+
 query() {
-  client --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --raw <<< "$SESSION $1"
+  connect --raw <<< "$SESSION $1"
+}
+
+run_dump() {
+  mysqldump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --max-allowed-packet=1G --init-command="$NO_LIMITS" \
+    --all-databases --ignore-table=mysql.cdk8s_origin --routines --events --hex-blob --single-transaction --set-gtid-purged=OFF "$@"
 }
 
 print_dump() {
   {
-    mysqldump --user=root --host="$PRIMARY_HOST" "${TLS_OPTIONS[@]}" --max-allowed-packet=1G --init-command="$NO_LIMITS" \
-      --all-databases --ignore-table=mysql.cdk8s_origin --routines --events --hex-blob --single-transaction --set-gtid-purged=OFF
+    print_databases
     query "$(read_only_databases_query TRUE)"
   } | gzip
 }
 
 wait_before_backup "$PRIMARY_HOST"
-name_changed_columns "$dumped_tables"
 name_persisted_settings backup
-write_backup
+write_exact_backup

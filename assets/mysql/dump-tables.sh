@@ -66,7 +66,7 @@ print_changed_tables() {
 
 # Besides error 1412, a dropped or renamed table and a changed number of columns fail a dump.
 may_have_failed_by_migration() {
-  grep -qE 'Error 1412|\(1412\)' "$notes/errors" && return
+  grep -qiE 'Error 1412|\(1412\)' "$notes/errors" && return
   [ -e "$notes/changed" ] && [ "$(sed 1d "$notes/before" | sort -u)" != "$(sed 1d "$notes/after" | sort -u)" ]
 }
 

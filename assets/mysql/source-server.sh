@@ -44,9 +44,13 @@ role_statements() {
 
 # Without --no-tablespaces, mysqldump would need the global privilege PROCESS.
 # See https://dev.mysql.com/doc/refman/8.0/en/mysqldump.html
-dump_databases() {
+run_dump() {
   mysqldump "${LOGIN[@]}" --max-allowed-packet=1G --init-command="$NO_LIMITS" --single-transaction \
-    --set-gtid-purged=OFF --no-tablespaces --column-statistics=0 --routines --events --hex-blob --databases -- "${databases[@]}"
+    --set-gtid-purged=OFF --no-tablespaces --column-statistics=0 --routines --events --hex-blob "$@" --databases -- "${databases[@]}"
+}
+
+dump_databases() {
+  print_databases
   query "$(read_only_databases_query "schema_name IN ($(listed))")"
 }
 

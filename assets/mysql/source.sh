@@ -8,6 +8,7 @@ shopt -s inherit_errexit
 . /scripts/writers.sh
 . /scripts/dump-check.sh
 . /scripts/dump-omissions.sh
+. /scripts/dump-values.sh
 
 # The users with which managed services maintain their servers.
 PROVIDER_USERS="'rdsadmin', 'rdsrepladmin', 'azure_superuser'"
@@ -17,8 +18,14 @@ export MYSQL_PWD=${SOURCE_PASSWORD:-}
 LOGIN=("--host=$SOURCE_HOST" "--port=${SOURCE_PORT:-3306}" "--user=${SOURCE_USER:-root}" --protocol=TCP --default-character-set=utf8mb4)
 . /scripts/source-server.sh
 
+CONNECT=("$CLIENT" "${CLIENT_OPTIONS[@]}" "${LOGIN[@]}" --connect-timeout=10 --batch --skip-column-names)
+
+connect() {
+  "${CONNECT[@]}" "$@"
+}
+
 query() {
-  timeout 300 "$CLIENT" "${CLIENT_OPTIONS[@]}" "${LOGIN[@]}" --connect-timeout=10 --batch --raw --skip-column-names <<< "$SESSION $1"
+  timeout 300 "${CONNECT[@]}" --raw <<< "$SESSION $1"
 }
 
 all_databases() {
@@ -126,7 +133,6 @@ name_what_is_left_out() {
     has_everywhere SELECT || has_everywhere "$ROUTINE_PRIVILEGE" || has_in "$database" EXECUTE ||
       echo "Not copied: any routines of $database that this user cannot see. It lacks $ROUTINE_PRIVILEGE." >&2
   done
-  name_changed_columns "$dumped_tables"
   name_differences
   name_settings
   echo "Not copied: plugins, loadable functions, and anything that was added to the databases mysql and sys." >&2
@@ -142,7 +148,7 @@ print_dump() {
 dump() {
   local dumped_tables
   dumped_tables="table_schema IN ($(listed))"
-  write_copy "$1"
+  write_exact_copy "$1"
   echo "Copied databases: ${databases[*]}." >&2
   name_what_is_left_out
 }

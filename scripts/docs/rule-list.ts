@@ -131,7 +131,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     true,
     'an etcd with a password has `tls`, or a NetworkPolicy that closes its peer port',
   ],
-  ['server-port-open', 'error', true, 'a Prometheus or a Memcached, which has no password, has a NetworkPolicy that limits its clients'],
+  [
+    'server-port-open',
+    'error',
+    true,
+    'a Prometheus or a Memcached, which has no password, has a NetworkPolicy that limits its clients',
+  ],
   [
     'server-egress-blocked',
     'warning',
@@ -230,6 +235,12 @@ export const OF_THE_DECLARATION: ReadonlyArray<
     'error',
     true,
     'no migration or import has emptied a table during a backup. This fails the Job of that backup, and never a synth',
+  ],
+  [
+    'server-backup-changed-values',
+    'error',
+    true,
+    'a backup or a copy of MySQL or MariaDB keeps every value. This fails the Job or the copy, and never a synth',
   ],
   [
     'server-backup-memory',

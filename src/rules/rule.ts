@@ -263,6 +263,8 @@ export const SETTING_OVERRIDES = 'server-setting-overrides';
 export const BACKUP_UNTESTED = 'server-backup-untested';
 /** No finding has this id. Acknowledging it lets the Job of a backup with empty tables succeed. */
 export const BACKUP_EMPTY_TABLES = 'server-backup-empty-tables';
+/** No finding has this id either. Acknowledging it lets a backup or a copy of MySQL or MariaDB change values. */
+export const BACKUP_CHANGED_VALUES = 'server-backup-changed-values';
 export const BACKUP_MEMORY = 'server-backup-memory';
 export const MEMORY_LIMIT = 'server-memory-limit';
 export const WAL_SIZE = 'server-wal-size';
@@ -326,6 +328,7 @@ export const OF_DECLARATIONS: readonly string[] = [
   CONFIG_MAP_SIZE,
   BACKUP_UNTESTED,
   BACKUP_EMPTY_TABLES,
+  BACKUP_CHANGED_VALUES,
   BACKUP_MEMORY,
   MEMORY_LIMIT,
   WAL_SIZE,

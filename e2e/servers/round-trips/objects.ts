@@ -43,28 +43,34 @@ const POSTGRES_TRIP: RoundTrip = {
   alsoLogged: ['the column public.outbox.written in app', 'the column public.outbox.earlier in app'],
 };
 
-const CHANGED_VALUES = {
-  'values of app.forecasts.sky': 'come back empty: app.forecasts.sky',
-  'values of app.imports.day': 'such as February 30: app.imports.day.',
-  'values of app.places.longitude': 'change them to DOUBLE: app.places.longitude.',
-  'values of app.sales.day': 'computed again in UTC when the dump is loaded: app.sales.day.',
-};
+const CHANGED = 'this dump changes values of these columns: ';
+const GENERATED_VALUES = ['app.imports.day', 'app.sales.day'];
+/** The sequence and the system-versioned table of MariaDB leave all rows to the dump program. */
+const VALUES_OF_MARIADB = ['app.forecasts.sky', 'app.places.longitude', ...GENERATED_VALUES];
+const ACCEPTING = { workload: { acknowledge: { 'server-backup-changed-values': 'the test looks for them' } } };
+
+const changedValues = (columns: readonly string[]) =>
+  Object.fromEntries(columns.map((column) => [`values of ${column}`, column]));
 
 const MYSQL_TRIP: RoundTrip = {
-  engine: MYSQL,
+  engine: { ...MYSQL, props: ACCEPTING },
   settings: { 'default-time-zone': 'Europe/Berlin' },
   ordinary:
     "CREATE TABLE users (name varchar(9) CHARACTER SET ascii, kind enum('a', 'b'), at timestamp NULL, size int AS (LENGTH(name)) STORED)",
   objects: sqlFile('mysql-objects'),
   catalog: mySqlCatalog,
-  differences: () => ({ ...CHANGED_VALUES, 'setting max_heap_table_size': 'SET PERSIST: max_heap_table_size.' }),
+  differences: () => ({
+    ...changedValues(GENERATED_VALUES),
+    'setting max_heap_table_size': 'SET PERSIST: max_heap_table_size.',
+  }),
+  alsoLogged: [CHANGED],
 };
 
 const MARIADB_TRIP: RoundTrip = {
   ...MYSQL_TRIP,
-  engine: MARIADB,
+  engine: { ...MARIADB, props: ACCEPTING },
   objects: sqlFile('mysql-objects') + sqlFile('mariadb-objects'),
-  differences: () => ({ ...CHANGED_VALUES, 'default of app.queue.icon': ', app.queue.icon.' }),
+  differences: () => ({ ...changedValues(VALUES_OF_MARIADB), 'default of app.queue.icon': 'app.queue.icon' }),
 };
 
 const REDIS_TRIP: RoundTrip = {

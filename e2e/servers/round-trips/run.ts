@@ -8,12 +8,14 @@
  */
 import { parseArgs } from 'util';
 import { ALPINE_CASES } from './alpine';
+import { EXACT_VALUE_CASES } from './exact-values';
 import { MYSQL_MIGRATION_CASES } from './mysql-migrations';
 import { OBJECT_CASES } from './objects';
 import { POSTGRES_DROP_CASES } from './postgres-drops';
 import { POSTGRES_IMPORT_CASES } from './postgres-imports';
 import { POSTGRES_LOAD_CASES } from './postgres-loads';
 import { POSTGRES_MIGRATION_CASES } from './postgres-migrations';
+import { POSTGRES_VALUE_CASES } from './postgres-values';
 import { RANDOM_MIGRATION_CASES } from './random-migrations';
 import { REDIS_LOAD_CASES } from './redis-loads';
 import { SCHEDULER_CASES } from './schedulers';
@@ -35,7 +37,9 @@ const CASES: readonly Case[] = [
   ...ALPINE_CASES,
   ...REDIS_LOAD_CASES,
   ...OBJECT_CASES,
+  ...EXACT_VALUE_CASES,
   ...POSTGRES_LOAD_CASES,
+  ...POSTGRES_VALUE_CASES,
   ...SCHEDULER_CASES,
   ...VERSIONED_TABLE_CASES,
 ];

@@ -127,6 +127,12 @@ export class Server {
     return { ...outcome, file: this.container.file(place) };
   }
 
+  /** Runs a step of backup-files.sh, such as `commit`. */
+  public runStep(name: string, overrides: Variables): Promise<Outcome> {
+    const { command, variables } = this.rendered('backup-files.sh', name);
+    return this.container.exec(command, { ...variables, ...overrides });
+  }
+
   /** Starts from a dump, runs the statements, and stops. */
   public async askAfterLoad(dump: Dump, statements: string): Promise<string> {
     await this.start(dump);
@@ -156,8 +162,10 @@ export class Server {
     return this.process;
   }
 
-  private rendered(script: string): { command: string[]; variables: Variables } {
-    const container = containersIn(this.objects).find(({ command }) => command?.[0] === `/scripts/${script}`);
+  private rendered(script: string, step?: string): { command: string[]; variables: Variables } {
+    const container = containersIn(this.objects).find(
+      ({ command }) => command?.[0] === `/scripts/${script}` && (step === undefined || command[1] === step),
+    );
     ok(container, `no container runs ${script}`);
     const values = container.env!.map(({ name, value }) => [name, value ?? PASSWORD]);
     return {

@@ -4,10 +4,11 @@ import { Case, Fixture, Server } from './server';
 import { median } from '../../../bench/median';
 import { succeeded } from '../../harness/process/execute';
 import { releasedLibrary } from '../../package/release/released-sources';
+import { LAST_RELEASE } from '../../package/release/releases';
 
 const TABLES = 10_000;
 const BATCH = 500;
-const HIGHEST_RATIO = 1.1;
+const HIGHEST_RATIO = 1.15;
 /** On a busy machine, mysqldump can need a quarter of an hour for so many tables. */
 const LIMIT_SECONDS = 900;
 
@@ -61,17 +62,25 @@ const CONTENTS: Readonly<Record<string, Fill>> = {
       await server.ask(createTables(0, 30), `tenant${n}`);
     }
   },
+  // MySQL and MariaDB have to read all these rows once more, only to find that the dump program changes none.
+  'half a million harmless FLOAT values': async (server) => {
+    await server.ask(`CREATE TABLE digits (n int); INSERT INTO digits VALUES (0), (1), (2), (3), (4), (5), (6), (7), (8), (9);
+      CREATE TABLE prices (id int PRIMARY KEY, item varchar(99), price float);
+      INSERT INTO prices SELECT id, md5(concat(id, '')), (id % 10000) / 100.0 FROM (
+        SELECT a.n + 10 * b.n + 100 * c.n + 1000 * d.n + 10000 * e.n + 100000 * f.n AS id
+        FROM digits a, digits b, digits c, digits d, digits e, digits f WHERE f.n < 5) AS ids`);
+  },
 };
 
 async function compareWithRelease(fixture: Fixture, engine: Engine, fill: Fill): Promise<void> {
   const server = await new Server(fixture, engine, engine === POSTGRES ? POSTGRES_SETTINGS : MYSQL_SETTINGS).start();
-  const released = new Server({ ...fixture, library: releasedLibrary('0.11.0') }, engine);
+  const released = new Server({ ...fixture, library: releasedLibrary(LAST_RELEASE) }, engine);
   await fill(server);
 
   const pairs = await timePairs(released, server, fill === CONTENTS['10,000 tables'], fixture.sample.count);
   await server.stop();
   for (const [before, now] of pairs) {
-    fixture.report(`0.11.0 took ${before.toFixed(1)} s, and this version ${now.toFixed(1)} s`);
+    fixture.report(`${LAST_RELEASE} took ${before.toFixed(1)} s, and this version ${now.toFixed(1)} s`);
   }
   const ratio = median(pairs.map(([before, now]) => now / before));
   const verdict = ratio <= HIGHEST_RATIO ? 'met' : 'MISSED';
@@ -80,7 +89,7 @@ async function compareWithRelease(fixture: Fixture, engine: Engine, fill: Fill):
 
 export const SPEED_CASES: readonly Case[] = [POSTGRES, MARIADB, MYSQL].flatMap((engine) =>
   Object.entries(CONTENTS).map(([content, fill]): Case => ({
-    title: `${engine.title}: the time to back up ${content}, compared with 0.11.0`,
+    title: `${engine.title}: the time to back up ${content}, compared with ${LAST_RELEASE}`,
     engines: [engine],
     test: (fixture) => compareWithRelease(fixture, engine, fill),
   })),

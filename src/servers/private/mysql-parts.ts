@@ -1,6 +1,7 @@
 import type * as kplus from 'cdk8s-plus-28';
 import { addMetrics } from './add-metrics';
 import { addBackup } from './backups/backups';
+import { allowsChangedValues } from './backups/doubtful-dumps';
 import { addRestore } from './backups/restore';
 import { mySqlUrl } from './clients/urls';
 import { SCRIPTS, TLS, environment, requests, script, scriptProbe } from './containers';
@@ -30,7 +31,11 @@ export const SHARED_SCRIPTS: readonly string[] = [
   'mysql/exporter.cnf',
   'mysql/dump-changes.awk',
   'mysql/dump-omissions.sh',
+  'mysql/dump-probes.awk',
   'mysql/dump-tables.sh',
+  'mysql/dump-values.sh',
+  'mysql/exact-rows.awk',
+  'mysql/exact-rows.sh',
   'sql/dump-check.sh',
   'common/renewal.sh',
   'common/verdict.sh',
@@ -122,10 +127,16 @@ export function addMySqlServer(set: ServerSet, props: SqlServerProps, flavor: My
     dump: { command: script('backup.sh'), envVariables: environment(loginVariables(set)) },
     ports: [PORT.name],
     mayRepeatDump: true,
+    mayChangeValues: true,
     origin: 'mysql/origin.sh',
     trial: { script: 'mysql/verify.sh', file: `${VOLUME}/restore.sql` },
   });
-  addRestore(set, { file: `${VOLUME}/restore.sql`, unless: DATA, loader: ['mysql/load.sh'] });
+  addRestore(set, {
+    file: `${VOLUME}/restore.sql`,
+    unless: DATA,
+    loader: ['mysql/load.sh'],
+    copy: { variables: { ALLOW_CHANGED_VALUES: allowsChangedValues(set) } },
+  });
   if (props.restoreFrom?._source.server) {
     set.addScripts('mysql/writers.sh', `${set.definition.software.id}/source-server.sh`);
   }

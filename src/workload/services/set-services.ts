@@ -356,7 +356,9 @@ export class SetServices {
       selector: this.owner.matchLabels,
       ports: published,
       clients: clients.flatMap(policyPeer),
-      clientPorts: clientPorts ? pick(published, clientPorts) : published.filter(({ name }) => !this.memberPorts.includes(name!)),
+      clientPorts: clientPorts
+        ? pick(published, clientPorts)
+        : published.filter(({ name }) => !this.memberPorts.includes(name!)),
       admitted: [...groups, ...admitted],
       jobs: this.jobs,
       upstreams: this.upstreamsOf(options),

@@ -94,16 +94,17 @@ const emptyPeriods: Test = async (run, flavor) => {
   match(restored.log, /now begin one microsecond earlier/);
 };
 
-const roundedColumns: Test = async (run, flavor) => {
+const floatColumns: Test = async (run, flavor) => {
   const old = await OldServer.start(run, flavor);
   await old.asRoot(`CREATE DATABASE maps; CREATE TABLE maps.places (rounded FLOAT, fixed FLOAT(10, 6), exact DOUBLE);
     INSERT INTO maps.places VALUES (52.520008, 52.520008, 52.520008); CREATE VIEW maps.seen AS SELECT rounded FROM maps.places`);
-  const warning = /rounds these FLOAT columns .*: maps\.places\.rounded\.$/m;
   const copy = await declared(run, flavor, fromServer(old));
-  match(await copy.askSource('dump', copy.restoreFile), warning);
+  await copy.askSource('dump', copy.restoreFile);
   await copy.start();
-  strictEqual(await copy.asRoot('SELECT * FROM maps.places'), '52.52\t52.520008\t52.520008');
-  match(await copy.runContainer('backup.sh', { BACKUP_FILE: join(copy.folder, 'backup.sql') }), warning);
+  strictEqual(
+    await copy.asRoot('SELECT rounded + 0e0, fixed, exact FROM maps.places'),
+    '52.5200080871582\t52.520008\t52.520008',
+  );
 };
 
 const federatedTables: Test = async (run, flavor) => {
@@ -225,7 +226,7 @@ export const LOAD_CASES = [
   caseOf(MARIADB, 'a backup loads whose history has a row with an empty period', emptyPeriods),
   caseOf(MARIADB, 'no log of the server shows a password', passwordsInLogs),
   ...[MARIADB, MYSQL].flatMap((flavor) => [
-    caseOf(flavor, 'a copy and a backup name the FLOAT columns that they round', roundedColumns),
+    caseOf(flavor, 'a copy keeps the exact values of FLOAT columns', floatColumns),
     caseOf(
       flavor,
       'a trial reaches no federated server, and a real restore works with and without it',

@@ -5,7 +5,7 @@ import { backupProblems } from './backup-problems';
 import { BACKUP_FOLDER, acceptingOrigin, claimVolume, withBackup } from './backup-volume';
 import { BindJob } from './bind-job';
 import { BucketSteps } from './bucket-steps';
-import { failingOnEmptyTables, noRetryForEmptyTables } from './empty-tables';
+import { failingOnChangedValues, failingOnEmptyTables, noRetryForStoredBackup } from './doubtful-dumps';
 import { type TrialMethod, addTrialRestore } from './trial-restore';
 import { DUMP_LIMITS_FILE, backupsName } from '../../../model/identity/backups';
 import { NEVER_PRUNED } from '../../../model/identity/labels';
@@ -36,6 +36,8 @@ export interface BackupMethod {
   readonly origin?: string;
   /** Whether `dump` uses dump-check.sh, which repeats a dump that a migration has affected. */
   readonly mayRepeatDump?: boolean;
+  /** Whether `dump` uses dump-values.sh, which notes the values that it could not keep. */
+  readonly mayChangeValues?: boolean;
   /** Absent if the server has no trial restore. */
   readonly trial?: TrialMethod;
 }
@@ -69,7 +71,7 @@ export function addBackup(set: ServerSet, method: BackupMethod): void {
     finish: (spec) => withScratchStorage(set, spec, backup),
   });
   const schedule = backup.schedule.expressionString;
-  const podFailurePolicy = method.mayRepeatDump ? noRetryForEmptyTables(PRUNE) : undefined;
+  const podFailurePolicy = method.mayRepeatDump ? noRetryForStoredBackup(PRUNE) : undefined;
   const cronJob = addCronJob(set, 'Backup', { name, schedule, backoffLimit: 2, podFailurePolicy, template }, backup);
   if (claim && backup.bindClaim !== false) new BindJob(set, cronJob);
   networkOf(set).addHelper('backup', { serverPorts: method.ports, destinations: destinationsOf(backup) });
@@ -108,7 +110,7 @@ function addClaim(set: ServerSet, name: string, storage: Size, storageClassName?
 
 function backupSteps(
   set: ServerSet,
-  { dump, extension, origin, mayRepeatDump }: BackupMethod,
+  { dump, extension, origin, mayRepeatDump, mayChangeValues }: BackupMethod,
   { upload, keep = 7, acceptOrigin }: BackupOptions,
   claim?: kplus.Volume,
   bucket?: BucketSteps,
@@ -139,7 +141,10 @@ function backupSteps(
     ...(upload ? [reading({ name: 'upload', task: 'data', ...upload })] : []),
   ];
   const prune = acceptingOrigin(files(PRUNE, ...retention), acceptOrigin);
-  const asLast = (step: HelperStep) => (mayRepeatDump ? failingOnEmptyTables(set, step) : step);
+  const asLast = (step: HelperStep) => {
+    const checked = mayRepeatDump ? failingOnEmptyTables(set, step) : step;
+    return mayChangeValues ? failingOnChangedValues(set, checked) : checked;
+  };
   if (!bucket) return [...make, asLast(prune)];
 
   return [

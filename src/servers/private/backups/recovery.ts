@@ -129,7 +129,13 @@ function addSettings(set: ServerSet, bucket: Bucket, source?: ServedSource): kpl
 
 function sourceVariables(set: ServerSet, bucket: Bucket, { address, hash, tlsName }: ServedSource): VariableValues {
   const attempt = `${set.props.restoreAttempt ?? 1}`;
-  return { RESTORE_ADDRESS: address, RESTORE_SOURCE: hash, ATTEMPT: attempt, TLS_NAME: tlsName, ...ageVariables(set, bucket) };
+  return {
+    RESTORE_ADDRESS: address,
+    RESTORE_SOURCE: hash,
+    ATTEMPT: attempt,
+    TLS_NAME: tlsName,
+    ...ageVariables(set, bucket),
+  };
 }
 
 /** Variables with which choose-backup.sh decides whether `restoreFrom` is older than the server's own backups. */

@@ -48,7 +48,11 @@ export function addRestore(set: ServerSet, method: RestoreMethod): void {
   const scratch = restoreScratchOf(set);
   set.report(...recoveryProblems(set, method.loader !== undefined));
   if (method.loader && hasRecovery(set)) {
-    addRecovery(set, method.loader, receipt && { address: transferAddress(set), hash: receipt.sourceHash, tlsName: tlsNameOf(set) });
+    addRecovery(
+      set,
+      method.loader,
+      receipt && { address: transferAddress(set), hash: receipt.sourceHash, tlsName: tlsNameOf(set) },
+    );
   } else if (receipt) {
     addFetch(set, method, receipt);
   }

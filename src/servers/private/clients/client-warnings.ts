@@ -4,7 +4,13 @@ import { type Client, type ClientContainer, referencesIn } from './client';
 import type { UrlPassword } from './client-url';
 import { type LoginFacts, type ServerLogin, loginFacts } from './login-facts';
 import { isFilledInLater } from '../../../model/values/placeholders';
-import { CLIENT_ADMINISTRATOR, CLIENT_PASSWORD, CLIENT_PULL_SECRET, CLIENT_UNVERIFIED, CLIENT_VARIABLE } from '../../../rules/rule';
+import {
+  CLIENT_ADMINISTRATOR,
+  CLIENT_PASSWORD,
+  CLIENT_PULL_SECRET,
+  CLIENT_UNVERIFIED,
+  CLIENT_VARIABLE,
+} from '../../../rules/rule';
 import { manualPage } from '../../../text/manual';
 import type { AppView } from '../../../workload/stages/app-view';
 import type { DeclarationProblem, SynthCheck } from '../../../workload/stages/problem';
@@ -61,7 +67,8 @@ function missedCopyProblems(login: ServerLogin, field: string): DeclarationProbl
 export function unverifiedJdbcProblem(field: string): DeclarationProblem {
   return acceptableError(CLIENT_UNVERIFIED, {
     field,
-    message: "MySQL's JDBC driver cannot read ca.crt, so with this JDBC URL the client would send its password to any server",
+    message:
+      "MySQL's JDBC driver cannot read ca.crt, so with this JDBC URL the client would send its password to any server",
     fix: `add the CA to the trust store of the client's JVM, and pass { jvmTrustsCa: true }, as ${manualPage('reference/server-options.md')}#jdbc-with-mysql-and-tls shows`,
   });
 }

@@ -3,7 +3,13 @@ import { ApiObject } from 'cdk8s';
 import type { Client, ConnectProblem, VariableValue } from './client';
 import { addPasswordCheck } from './client-url';
 import { type ClientVariables, clientVariables } from './client-variables';
-import { administratorCheck, pullSecretCheck, referenceCheck, unverifiedJdbcProblem, urlPasswordCheck } from './client-warnings';
+import {
+  administratorCheck,
+  pullSecretCheck,
+  referenceCheck,
+  unverifiedJdbcProblem,
+  urlPasswordCheck,
+} from './client-warnings';
 import { type LoginFacts, caMountOf, chosenLogin, loginFacts } from './login-facts';
 import { objectClient } from './object-client';
 import { isPlusWorkload, plusClient } from './plus-client';

@@ -43,7 +43,11 @@ export function caMountOf(set: ServerSet, copy?: kplus.ISecret): CaMount | undef
 /** The database and the user are read from the default variables, so that a class states them only once. */
 export function loginFacts(
   { set, access }: ServerLogin,
-  { credentials, ca, jvmTrustsCa }: { readonly credentials?: Credentials; readonly ca?: CaMount; readonly jvmTrustsCa?: boolean },
+  {
+    credentials,
+    ca,
+    jvmTrustsCa,
+  }: { readonly credentials?: Credentials; readonly ca?: CaMount; readonly jvmTrustsCa?: boolean },
 ): LoginFacts {
   const { endpoint } = access;
   const password = (credentials ?? access.credentials ?? set.props.credentials)?.password;

@@ -45,7 +45,12 @@ export interface JdbcTrust {
 }
 
 /** Undefined for a server without a JDBC driver. Java applications take the user and the password separately. */
-export function jdbcUrl(software: string, endpoint: Endpoint, database = '', trust: JdbcTrust = {}): string | undefined {
+export function jdbcUrl(
+  software: string,
+  endpoint: Endpoint,
+  database = '',
+  trust: JdbcTrust = {},
+): string | undefined {
   const driver = JDBC[software];
   if (driver === undefined) return undefined;
   const address = `jdbc:${driver.scheme}://${endpoint.socketAddress}/${database}`;

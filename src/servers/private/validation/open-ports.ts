@@ -5,7 +5,8 @@ import type { AppView } from '../../../workload/stages/app-view';
 import type { SynthCheck } from '../../../workload/stages/problem';
 import type { ServerSet } from '../server-set';
 
-const ADD_POLICY = 'call workload.addNetworkPolicy({ clients }), whose clients must list every client that connect() does not configure';
+const ADD_POLICY =
+  'call workload.addNetworkPolicy({ clients }), whose clients must list every client that connect() does not configure';
 const SET_TLS = 'or set tls, but only on a new cluster, because it cannot be turned on in place';
 
 /**

@@ -1,0 +1,97 @@
+# shellcheck shell=bash disable=SC2154,SC2016
+# Writes a dump with the exact value of every FLOAT, the exact bytes of every text, and the emoji of every column definition. The dump program
+# still writes the definitions, the accounts and the triggers. One session of the client reads all rows from one snapshot.
+# dump-values.sh sources this file, and says what the caller defines. The functions run within write_dump of dump-tables.sh.
+
+NAME_FIELDS="$(as_field table_schema), $(as_field table_name)"
+
+# Prints the database, the name, the type and the engine of each table whose rows the dump program writes.
+stored_tables() {
+  query "SELECT $NAME_FIELDS, table_type, engine FROM information_schema.tables
+    WHERE $dumped_tables AND table_type <> 'VIEW' AND UPPER(engine) NOT IN ('FEDERATED', 'MRG_MYISAM')"
+}
+
+# Prints a line "DATABASE TABLE COLUMNS VALUES" for each table, or fails if there is one that no test covers. See exact-rows.awk.
+plan_rows() {
+  local tables
+  tables=$(stored_tables)
+  query "SELECT $NAME_FIELDS, $(as_field column_name), data_type, extra RLIKE 'VIRTUAL|STORED|PERSISTENT'
+    FROM information_schema.columns WHERE $dumped_tables ORDER BY ordinal_position" |
+    LC_ALL=C awk -F '\t' -v 'OFS=\t' -f /scripts/exact-rows.awk <(printf '%s\n' "$tables") - | LC_ALL=C sort
+}
+
+# with_emoji FILE: copies a dump, and replaces the labels and the defaults of the columns in the file, which is an output of emoji_definitions.
+with_emoji() {
+  LC_ALL=C awk -F '\t' -v "text='([^'\\\\\\\\]|''|\\\\\\\\.)*'" -v quote="'" '
+    function restored(line, key, before) {
+      before = substr(line, 1, name_length)
+      line = substr(line, name_length + 1)
+      if (match(line, "^(enum|set)[(](" text ",?)+[)]")) {
+        before = before substr(line, 1, index(line, "(")) labels[key] ")"
+        line = substr(line, RLENGTH + 1)
+      }
+      if (match(line, "^[^" quote "]* DEFAULT (" text "|0x[0-9A-F]+|x" text ")")) {
+        line = substr(line, 1, index(line, " DEFAULT ")) "DEFAULT _utf8mb4 " defaults[key] substr(line, RLENGTH + 1)
+      }
+      delete defaults[key]
+      return before line
+    }
+    FILENAME == ARGV[1] { defaults[$2, $3] = $4; labels[$2, $3] = $5; next }
+    /^USE `.*`;$/ { database = substr($0, 5, length($0) - 5) }
+    /^CREATE TABLE `.*` [(]$/ { table = database "." substr($0, 14, length($0) - 15) }
+    /^[)]/ { table = "" }
+    table != "" && match($0, /^  `([^`]|``)+` /) {
+      name_length = RLENGTH
+      key = table SUBSEP substr($0, 3, RLENGTH - 3)
+      if (key in defaults) $0 = restored($0, key)
+    }
+    { print }
+    END { for (key in defaults) { print "The dump lacks the definition of a column with an emoji." > "/dev/stderr"; exit 1 } }' "$1" -
+}
+
+# print_rows PLAN: the client's batch mode escapes a zero byte, a tab, a line feed and a backslash just as an SQL string does. The comments are
+# those by which tables_with_rows finds the rows.
+print_rows() {
+  {
+    echo "$SESSION SET NAMES binary, time_zone = '+00:00', net_write_timeout = 28800;"
+    echo 'SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; START TRANSACTION WITH CONSISTENT SNAPSHOT;'
+    LC_ALL=C awk -F '\t' '{ print "SELECT \"next table\"; SELECT " $4 " FROM " $1 "." $2 ";" }' "$1"
+  } | connect --quick --max-allowed-packet=1G | LC_ALL=C awk -F '\t' -v OFS=, -v quote="'" '
+    function end_statement() { if (size) print ";"; size = 0 }
+    FILENAME == ARGV[1] { database[FNR] = $1; table[FNR] = $2; columns[FNR] = $3; next }
+    $0 == "next table" {
+      end_statement()
+      print "-- Current Database: " database[++n] "\n-- Dumping data for table " table[n]
+      next
+    }
+    /(^|\t)NULL(\t|$)/ { print "A value in " database[n] "." table[n] " exceeds max_allowed_packet." > "/dev/stderr"; exit 1 }
+    {
+      gsub(quote, quote quote)
+      for (i = 1; i <= NF; i++) if (sub(/^_[a-z0-9]+ /, "&" quote, $i)) $i = $i quote
+      $1 = $1
+      print (size ? "," : "INSERT INTO " database[n] "." table[n] " (" columns[n] ") VALUES\n") "(" $0 ")"
+      size += length($0)
+      if (size > 1000000) end_statement()
+    }
+    END { end_statement() }' "$1" -
+}
+
+# The triggers come last, so that the rows do not fire them. Only their part ends with the line "-- Dump completed", by which restore.sh
+# notices a dump that is cut off.
+print_exact_dump() {
+  local probes
+  plan_rows > "$notes/plan"
+  probes=$(list_probes)
+  emoji_definitions emoji > "$notes/emoji"
+  run_dump --skip-triggers "--where=DATABASE() = 'mysql'" | with_emoji "$notes/emoji" | LC_ALL=C sed '${/^-- Dump completed/d}'
+  echo "SET NAMES utf8mb4, time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES', foreign_key_checks = 0, unique_checks = 0, autocommit = 1;"
+  print_rows "$notes/plan"
+  echo 'SET time_zone = @OLD_TIME_ZONE, sql_mode = @OLD_SQL_MODE, foreign_key_checks = @OLD_FOREIGN_KEY_CHECKS, unique_checks = @OLD_UNIQUE_CHECKS;'
+  run_dump --no-create-db --no-create-info --no-data --skip-routines --skip-events
+
+  # The three parts have no common snapshot, so a new table or column could be in only some of them.
+  plan_rows > "$notes/later-plan"
+  [ "$(cksum < "$notes/plan")" != "$(cksum < "$notes/later-plan")" ] || return 0
+  touch "$notes/repeat"
+  fail "A table or a column was added or dropped during the dump."
+}
