@@ -1,21 +1,16 @@
 import { deepStrictEqual, match, ok, strictEqual } from 'assert';
 import { CopyFixture } from './copying/fixture';
 import { SHOP, declareApp, prepareApp, serverImages } from './guide-app';
-import { allOf, inPostgres } from '../../../test/docs/managed-app';
+import { inPostgres } from '../../../test/docs/managed-app';
 import { releasedLibrary } from '../../package/release/released-sources';
+import { LAST_RELEASE } from '../../package/release/releases';
 import type { Context } from '../runner/context';
 import type { Scenario } from '../runner/scenario';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, exporterImage, serverImage } from '../servers/postgres/images';
 import { passCronJob } from '../support/jobs';
 import { whenScraped } from '../support/metrics';
 
-/** The last release whose exporter had the socket of the server. */
-const RELEASE = '0.14.0';
 const WITH_METRICS = inPostgres('metrics: Metrics.annotations(),');
-/** The guide of that release had these two options. */
-const AS_RELEASED = allOf(WITH_METRICS, inPostgres('corrections: Corrections.V2,'), (program) =>
-  program.replaceAll("_URL' }", "_URL', shortHost: true }"),
-);
 
 /** The application stores random words, and logs each one that the server has confirmed. */
 const WRITER = `while sleep 0.5; do
@@ -25,7 +20,7 @@ done`;
 
 export const upgradedApp: Scenario = {
   name: 'upgraded-app',
-  description: `The app of the guide, with \`metrics\`, is upgraded from ${RELEASE} while it takes writes: none is lost, only the database restarts, its metrics return, its old backup restores, and a backup with empty tables fails without another attempt`,
+  description: `The app of the guide, with \`metrics\`, is upgraded from ${LAST_RELEASE} while it takes writes: none is lost, no pod restarts, its old backup restores, and a backup with empty tables fails without another attempt`,
   system: 'Postgres',
   images: () => [
     ...serverImages(),
@@ -40,7 +35,7 @@ export const upgradedApp: Scenario = {
   run: async (context) => {
     const s3 = await prepareApp(context);
     const app = new App(context);
-    await app.merge(`the app of ${RELEASE}`, (chart) => declareApp(chart, s3, AS_RELEASED, releasedLibrary(RELEASE)));
+    await app.merge(`the app of ${LAST_RELEASE}`, (chart) => declareApp(chart, s3, WITH_METRICS, releasedLibrary(LAST_RELEASE)));
     await Promise.all([app.whenReady('postgres'), app.whenReady('cache')]);
     await app.sql('CREATE TABLE words (word text); ALTER TABLE words OWNER TO app');
     await whenScraped(context, 'postgres-0', 9187, /^pg_up 1$/m);
@@ -49,12 +44,13 @@ export const upgradedApp: Scenario = {
     const podsBefore = await app.runningPods();
 
     await app.merge('the current release', (chart) => declareApp(chart, s3, WITH_METRICS));
+    await app.whenScriptsAreCurrent();
     await app.whenReady('postgres');
     await whenScraped(context, 'postgres-0', 9187, /^pg_up 1$/m);
     await app.assertHas(await app.whenWriting());
     const podsAfter = await app.runningPods();
     const restarted = [...podsBefore].filter(([name, uid]) => podsAfter.get(name) !== uid).map(([name]) => name);
-    deepStrictEqual(restarted, ['postgres-0']);
+    deepStrictEqual(restarted, []);
 
     await passCronJob(context, 'postgres-verify');
     await app.loseDisks('postgres-0');
@@ -72,6 +68,14 @@ export const upgradedApp: Scenario = {
 class App extends CopyFixture {
   public sql(text: string): Promise<string> {
     return this.shell('postgres-0', 'psql -XAt -d app -c "$1"', [text]);
+  }
+
+  /** The kubelet updates the files of a running pod only some time after their ConfigMap has changed. */
+  public async whenScriptsAreCurrent(): Promise<void> {
+    const { data } = await this.get('configmaps/postgres-scripts');
+    const expected = ['upkeep.sh', 'backup-files.sh'].map((name) => data[name]).join('').trim();
+    const mounted = () => this.shell('postgres-0', 'cat /scripts/upkeep.sh /scripts/backup-files.sh');
+    await this.until('the pod to have the current scripts', async () => (await mounted()) === expected);
   }
 
   /** The UIDs of the running pods, by their names. */

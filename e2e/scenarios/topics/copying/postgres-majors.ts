@@ -130,7 +130,40 @@ const upgrade: Scenario = {
   },
 };
 
+const upgradeAfterTrial: Scenario = {
+  name: 'upgrade-after-trial',
+  description:
+    'after a trial copy with allowWriters, Postgres 18 waits instead of starting with that data, and gets every row under the other name that its log asks for',
+  system: 'Postgres',
+  images: () => [serverImage(OLD_VERSION), serverImage(NEW_VERSION), transferImage()],
+  packages: POSTGRES_PACKAGES,
+  slow: true,
+  run: async (context) => {
+    const fixture = await CopyFixture.open(context);
+    const old = (chart: Chart) => new Postgres(chart, 'old', { ...SHOP, version: OLD_VERSION });
+    const merge = (what: string, name: string, options?: { allowWriters?: boolean }) =>
+      fixture.merge(what, (chart) => {
+        const host = old(chart).endpoint.hostname;
+        const restoreFrom = options && RestoreSource.fromServer({ host, credentials, ...options });
+        new Postgres(chart, name, { ...SHOP, version: NEW_VERSION, restoreFrom });
+      });
+    await merge('the trial', 'db', { allowWriters: true });
+    await fixture.whenReady('db');
+    await expectOrders(fixture, ['db-0'], 100);
+    await psql(fixture, 'old-0', 'INSERT INTO orders SELECT generate_series(101, 200)', IN_SHOP);
+
+    await merge('the real move', 'db', {});
+    await fixture.whenWaiting('db-0', 'postgres', /made with allowWriters[^]*give the new server another name/);
+    await merge('another name', 'db-18', {});
+    await fixture.whenReady('db-18');
+    await merge('no restoreFrom', 'db-18');
+    await fixture.whenReady('db-18');
+    await expectOrders(fixture, ['db-18-0'], 200);
+  },
+};
+
 export const POSTGRES_MAJORS: readonly Scenario[] = [
   ...Object.entries(MAJOR_VERSIONS).map(([major, version]) => ofMajor(major, version)),
   upgrade,
+  upgradeAfterTrial,
 ];
