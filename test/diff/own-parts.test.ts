@@ -9,7 +9,7 @@ import { rendered } from '../servers/support';
 const credentials = Credentials.fromSecretName('password');
 const backup = (keep = 7, name = 'backups') => ({
   backup: {
-    schedule: Cron.daily(), verify: Cron.weekly(),
+    schedule: Cron.daily(),
     keep,
     bucket: Bucket.s3({ name, credentials: BucketCredentials.fromSecretName('s3') }),
     verify: Cron.weekly(),
@@ -96,7 +96,7 @@ describe('diff, given the scripts and helper pods that a server class generates,
 });
 
 describe('adding a backup bucket', () => {
-  const ON_PVC = { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(5), verify: Cron.weekly() };
+  const ON_PVC = { schedule: Cron.daily(), storage: Size.gibibytes(5), verify: Cron.weekly() };
   const { bucket } = backup().backup;
 
   sampledTest.each<[string, Partial<PostgresProps>, Partial<PostgresProps>]>([

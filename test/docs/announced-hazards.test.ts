@@ -46,7 +46,8 @@ const server =
   (chart: Chart) =>
     declaredServer(chart, name, { replicas: 1, ...props }, id);
 const postgres = (props?: object, id?: string) => server('Postgres', props, id);
-const withBackup = (options: object = {}) => postgres({ backup: { schedule: Cron.daily(), verify: Cron.weekly(), bucket, ...options } });
+const withBackup = (options: object = {}) =>
+  postgres({ backup: { schedule: Cron.daily(), verify: Cron.weekly(), bucket, ...options } });
 const both =
   (...states: State[]): State =>
   (chart) =>

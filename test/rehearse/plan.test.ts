@@ -100,7 +100,9 @@ describe('the objects of a rehearsal', () => {
 
   test('include the Jobs of addJob() and of the server classes, but not their CronJobs', () => {
     const objects = rendered((chart) => {
-      postgres(chart, { backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) } }).addDatabase('shop', {
+      postgres(chart, {
+        backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) },
+      }).addDatabase('shop', {
         credentials,
       });
       const workload = new StatefulWorkload(chart, 'queue', { replicas: 2, runAs: 1000 });
@@ -110,7 +112,11 @@ describe('the objects of a rehearsal', () => {
     const plan = planOf(objects, LOGIN);
     const jobs = plan.versions[0].applied.ofKind('Job').map(({ metadata }) => metadata.name.slice(0, -6));
     expect(jobs.sort()).toEqual(['db-backup-bind', 'db-databases', 'queue-setup']);
-    expect(leftOutOf(plan).sort()).toEqual(['CronJob prod/db-backup: kind', 'CronJob prod/db-databases: kind', 'CronJob prod/db-verify: kind']);
+    expect(leftOutOf(plan).sort()).toEqual([
+      'CronJob prod/db-backup: kind',
+      'CronJob prod/db-databases: kind',
+      'CronJob prod/db-verify: kind',
+    ]);
     expect(plan.refusals).toEqual([]);
   });
 

@@ -41,7 +41,10 @@ test('the Job of addDatabase() gets each grant as an argument, and each password
 });
 
 test('addDatabase() adds a ConfigMap, a CronJob and a Job, and changes no existing object of the server', () => {
-  const props = { tls: Tls.fromSecretName('tls'), backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) } };
+  const props = {
+    tls: Tls.fromSecretName('tls'),
+    backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) },
+  };
   const before = postgres(() => undefined, props).objects;
   const after = postgres(addShop, props).objects;
   expect(after.slice(0, before.length)).toEqual(before);

@@ -26,7 +26,7 @@ describe.each<[string, (server: StatefulServer, clients: kplus.Pods[]) => unknow
   test.each<[ServerName, number[]]>([
     ['Etcd', [2379, 2381, 7777]],
     ['Kafka', [7777, 9092]],
-    ['ZooKeeper', [2181, 7000, 7777]],
+    ['ZooKeeper', [2181, 7777]],
     ['Nats', [4222, 7777]],
     ['Postgres', [5432, 7777]],
   ])("reach only the ports for clients and metrics of %s, and those of the user's containers", (name, expected) => {

@@ -90,7 +90,7 @@ test('a setting of "true" becomes a flag without a value, and one of "false" is 
 
 test('connect() gives a client the addresses of all pods, and the only Service is headless', () => {
   const { object, objects } = rendered((chart) => {
-    new Memcached(chart, 'cache', { version: '1.6.45', replicas: 2 }).connect(
+    withOpenPort(new Memcached(chart, 'cache', { version: '1.6.45', replicas: 2 })).connect(
       new kplus.Deployment(chart, 'shop', { containers: [{ image: 'shop:1' }] }),
     );
   });

@@ -42,6 +42,6 @@ export function withOwnImage(name: string, changes: object = {}) {
   const [Server, props] = DECLARATIONS[name];
   return rendered((chart) => {
     const server = new Server(chart, 'db', { ...props, image: OWN_IMAGE, ...changes });
-    return Server === Prometheus || Server === Memcached ? withOpenPort(server) : server;
+    return Server === Prometheus || Server === Memcached ? withOpenPort(server as Prometheus) : server;
   });
 }

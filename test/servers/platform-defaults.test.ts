@@ -1,7 +1,7 @@
 import { Chart, Cron, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { rendered } from './support';
+import { rendered, withUntestedBackups } from './support';
 import { COMPANY_DEFAULTS, DIGEST, declareKafkaWithZones, everyServer } from '../../e2e/servers/policies/every-server';
 import {
   Bucket,
@@ -182,7 +182,7 @@ describe('the labels and annotations of PlatformDefaults', () => {
   test("the synth fails if default pod labels would make the user's Service select a backup pod", () => {
     const declare = (namespace: string) => (chart: Chart) => {
       PlatformDefaults.of(chart).add({ podLabels: { app: 'shop' } });
-      new Postgres(chart, 'db', { ...POSTGRES, backup: { ...backup, verify: undefined } });
+      withUntestedBackups(new Postgres(chart, 'db', { ...POSTGRES, backup: { ...backup, verify: undefined } }));
       new kplus.k8s.KubeService(chart, 'Web', {
         metadata: { name: 'web', namespace },
         spec: { selector: { app: 'shop' }, ports: [{ port: 80 }] },

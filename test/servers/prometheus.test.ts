@@ -111,7 +111,7 @@ test.each<[Partial<PrometheusProps>, string]>([
 
 test('connect() gives a client the URL of Prometheus', () => {
   const { object } = rendered((chart) => {
-    new Prometheus(chart, 'prometheus', USUAL).connect(
+    withOpenPort(new Prometheus(chart, 'prometheus', USUAL)).connect(
       new kplus.Deployment(chart, 'shop', { containers: [{ image: 'shop:1' }] }),
     );
   });

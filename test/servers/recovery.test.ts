@@ -105,10 +105,13 @@ describe('a bucket that is accessed through a ServiceAccount', () => {
   });
 });
 
-test.each<ServerName>(['Postgres', 'MySql', 'MariaDb', 'Redis'])('backups of %s without a trial restore fail the synth', (name) => {
-  const synth = () => rendered((chart) => constructedServer(chart, name, propsWith({ verify: undefined })));
-  expect(synth).toThrow(/server-backup-untested: .*the backups are never tested.*add verify: /);
-});
+test.each<ServerName>(['Postgres', 'MySql', 'MariaDb', 'Redis'])(
+  'backups of %s without a trial restore fail the synth',
+  (name) => {
+    const synth = () => rendered((chart) => constructedServer(chart, name, propsWith({ verify: undefined })));
+    expect(synth).toThrow(/server-backup-untested: .*the backups are never tested.*add verify: /);
+  },
+);
 
 describe('warnings about backups in a bucket', () => {
   test('a server that is told to start empty although it has a bucket gets a warning', () => {

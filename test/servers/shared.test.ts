@@ -6,7 +6,8 @@ import { sampledTest } from '../sample';
 
 const BASE = { version: '8.8.0', storage: Size.gibibytes(5), credentials: Credentials.fromSecretName('login') };
 const BACKUP = { schedule: Cron.daily(), storage: Size.gibibytes(20) };
-const declare = (chart: Chart, props: Partial<RedisProps> = {}) => withUntestedBackups(new Redis(chart, 'cache', { ...BASE, ...props }));
+const declare = (chart: Chart, props: Partial<RedisProps> = {}) =>
+  withUntestedBackups(new Redis(chart, 'cache', { ...BASE, ...props }));
 const server = (props: Partial<RedisProps> = {}) => rendered((chart) => declare(chart, props));
 const shop = (chart: Chart, namespace?: string) =>
   new kplus.Deployment(chart, 'shop', { metadata: { namespace }, containers: [{ image: 'shop:1' }] });

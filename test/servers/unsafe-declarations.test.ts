@@ -152,7 +152,10 @@ describe('the peer port of etcd', () => {
     );
     const { spec } = Testing.synth(chart).find(({ kind }) => kind === 'NetworkPolicy');
     expect(spec.ingress.slice(1)).toEqual([
-      { from: [{ namespaceSelector: {}, podSelector: {} }], ports: [2379, 2381].map((port) => ({ port, protocol: 'TCP' })) },
+      {
+        from: [{ namespaceSelector: {}, podSelector: {} }],
+        ports: [2379, 2381].map((port) => ({ port, protocol: 'TCP' })),
+      },
     ]);
   });
 
@@ -161,8 +164,9 @@ describe('the peer port of etcd', () => {
     [
       'open',
       (server, chart) => {
-        server.restrictNetwork({ clients: everyone(chart) });
-        server.workload.addNetworkPolicy({ name: 'open', clients: everyone(chart), clientPorts: ['peer'] });
+        const clients = everyone(chart);
+        server.restrictNetwork({ clients });
+        server.workload.addNetworkPolicy({ name: 'open', clients, clientPorts: ['peer'] });
       },
     ],
   ])('gets advice to narrow the policy %s if that one opens it', (name, afterwards) => {

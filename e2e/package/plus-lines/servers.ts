@@ -22,7 +22,8 @@ const db = new Postgres(chart, 'db', {
     scrapers: [kplus.Namespaces.select(chart, 'monitoring', { names: ['monitoring'] })],
   }),
   backup: {
-    schedule: Cron.daily(), verify: Cron.weekly(),
+    schedule: Cron.daily(),
+    verify: Cron.weekly(),
     bucket: Bucket.s3({ name: 'backups', credentials: BucketCredentials.fromSecretName('keys') }),
     serviceAccount: kplus.ServiceAccount.fromServiceAccountName(chart, 'account', 'backups'),
     resources,

@@ -1,11 +1,27 @@
 import { readdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
+import type { Chart } from 'cdk8s';
+import type { Library } from './released-sources';
 
 /** The edits that the changelog tells users of the last release to make, as far as its examples need them. */
 const EDITS: ReadonlyArray<readonly [pattern: RegExp, replacement: string]> = [
   // The example is the only one that writes its Corefile.
   [/new CoreDnsPatch\([^{]*\{/g, '$& ownsConfiguration: true,'],
 ];
+
+/** The errors that a program of the last release can get. The changelog says how to mend or to acknowledge them. */
+const NEW_ERRORS = ['server-backup-untested', 'server-port-open'];
+
+/** Acknowledges those errors for each server that has one. */
+export function acknowledgeNewErrors(chart: Chart, { StatefulServer }: Library): void {
+  const servers = chart.node.root.node.findAll().filter((each) => each instanceof StatefulServer);
+  for (const { workload } of servers) {
+    const errors = workload.findings.filter(
+      ({ ruleId, severity }) => severity === 'error' && NEW_ERRORS.includes(ruleId),
+    );
+    for (const { ruleId } of errors) workload.acknowledge(ruleId, 'as in the last release');
+  }
+}
 
 /** Edits every TypeScript file below a folder. */
 export function applyChecklist(folder: string): void {

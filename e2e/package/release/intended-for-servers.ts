@@ -1,3 +1,56 @@
-import type { IntendedDifference } from './differences';
+import type { Difference, IntendedDifference } from './differences';
 
-export const INTENDED_FOR_SERVERS: readonly IntendedDifference[] = [];
+/** Matches the whole place. The pattern may use `POD` for the pod spec of a workload or of a CronJob. */
+function at(pattern: string): RegExp {
+  return new RegExp(`^${pattern.replaceAll('POD', String.raw`spec\.(jobTemplate\.spec\.)?template\.spec`)}$`);
+}
+
+function scripts(...names: string[]): RegExp {
+  return at(String.raw`ConfigMap/\S+-scripts data\.(${names.join('|')})`);
+}
+
+const isNew = ({ before }: Difference): boolean => before === undefined;
+const mentions = (text: RegExp) => (difference: Difference) => text.test(JSON.stringify(difference));
+
+const EARLIER_COPY = 'A server waits instead of starting with the copy of an earlier attempt.';
+const DAYS = 'The last backup of each of the newest days stays, unless a PVC lacks the room.';
+const TLS = 'With tls, rclone transfers the data of restoreFrom.';
+const EXACT = 'Dumps of MySQL and MariaDB keep exact values, or fail.';
+
+export const INTENDED_FOR_SERVERS: readonly IntendedDifference[] = [
+  { reason: EARLIER_COPY, place: scripts('earlier-copy.sh', 'recovery-hook.sh', 'restore-once.sh') },
+  { reason: DAYS, place: scripts('backup-files.sh', 'bucket.sh', 'bucket-files.sh') },
+  { reason: DAYS, place: at(String.raw`CronJob/\S+-backup POD\.initContainers\[clean\]\.command(\[\d\])?`) },
+  { reason: 'The backups that follow a lost disk are doubted.', place: scripts('pvc-origins.sh', 'trial-pvc.sh') },
+  { reason: 'A restoreBackup() that came too early makes the server wait.', place: scripts('choose-backup.sh') },
+  { reason: 'Only pods of 0.14.0 ran this script.', place: scripts('restore-transfer.sh') },
+  { reason: TLS, place: scripts('transfer-tls.sh', 'recovery.sh') },
+  {
+    reason: EXACT,
+    place: scripts(
+      ...['backup', 'source', 'source-server', 'changed-values'].map((name) => `${name}.sh`),
+      'dump-(omissions|tables|values).sh',
+      'dump-probes.awk',
+      'exact-rows.(sh|awk)',
+    ),
+  },
+  {
+    reason: EXACT,
+    place: at(String.raw`\S+ POD\.containers\[(prune|copy)\]\.env\[(CHANGED_VALUES_EXIT_CODE|ALLOW_CHANGED_VALUES)\]`),
+    holds: isNew,
+  },
+  {
+    reason:
+      'Postgres keeps xid8 values in order, loads hypertables, closes its new database, and follows its processor.',
+    place: scripts('accounts.sql', 'dump-databases.sh', 'fill.sh', 'restore.sh', 'image-changes.sh', 'upkeep.sh'),
+  },
+  {
+    reason: 'The pod of a trial restore lists the scripts of its server, which has new ones.',
+    place: at(String.raw`CronJob/\S+-verify POD\.volumes\[member-scripts\]\.configMap\.items\[\d+\](\.key|\.path)?`),
+  },
+  {
+    reason: 'The checklist acknowledges the new errors.',
+    place: at(String.raw`StatefulSet/\S+ metadata\.annotations\.cdk8s-stateful\.dev/ignore`),
+    holds: mentions(/server-backup-untested|server-port-open/),
+  },
+];

@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { deserialize, serialize } from 'v8';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'zlib';
+import { acknowledgeNewErrors } from './checklist';
 import { allDeclarations } from './declarations';
 import { type Library, releasedLibrary } from './released-sources';
 import { LAST_RELEASE, commitOf } from './releases';
@@ -34,6 +35,7 @@ export function renderingsOf(library: Library): Rendering[] {
   return withoutWarnings(() =>
     allDeclarations(library).map(({ name, declare }) => {
       const chart = declare();
+      acknowledgeNewErrors(chart, library);
       const { text, json } = library.IdentitySnapshot.complete(chart.node.root);
       return { name, objects: chart.toJson(), snapshot: [text, json] };
     }),

@@ -35,7 +35,9 @@ export const upgradedApp: Scenario = {
   run: async (context) => {
     const s3 = await prepareApp(context);
     const app = new App(context);
-    await app.merge(`the app of ${LAST_RELEASE}`, (chart) => declareApp(chart, s3, WITH_METRICS, releasedLibrary(LAST_RELEASE)));
+    await app.merge(`the app of ${LAST_RELEASE}`, (chart) =>
+      declareApp(chart, s3, WITH_METRICS, releasedLibrary(LAST_RELEASE)),
+    );
     await Promise.all([app.whenReady('postgres'), app.whenReady('cache')]);
     await app.sql('CREATE TABLE words (word text); ALTER TABLE words OWNER TO app');
     await whenScraped(context, 'postgres-0', 9187, /^pg_up 1$/m);
@@ -73,7 +75,10 @@ class App extends CopyFixture {
   /** The kubelet updates the files of a running pod only some time after their ConfigMap has changed. */
   public async whenScriptsAreCurrent(): Promise<void> {
     const { data } = await this.get('configmaps/postgres-scripts');
-    const expected = ['upkeep.sh', 'backup-files.sh'].map((name) => data[name]).join('').trim();
+    const expected = ['upkeep.sh', 'backup-files.sh']
+      .map((name) => data[name])
+      .join('')
+      .trim();
     const mounted = () => this.shell('postgres-0', 'cat /scripts/upkeep.sh /scripts/backup-files.sh');
     await this.until('the pod to have the current scripts', async () => (await mounted()) === expected);
   }

@@ -164,7 +164,9 @@ export class Site {
     const { model, used } = this.shared;
     const expectation = model.expectation(this.server.cluster);
     const isNamed = typeof whenEmpty !== 'string' && !used.has(keyOf('whenEmpty', whenEmpty));
-    const named = isNamed ? { ...this.loadOrWait(this.backupNamed(whenEmpty.file)), uses: keyOf('whenEmpty', whenEmpty) } : undefined;
+    const named = isNamed
+      ? { ...this.loadOrWait(this.backupNamed(whenEmpty.file)), uses: keyOf('whenEmpty', whenEmpty) }
+      : undefined;
     if (restoreFrom) return this.optionsWithRestoreFrom(expectation, named);
     if (named) return [named];
     if (whenEmpty === 'startEmpty' || expectation.does === 'start empty') return this.emptyStart();

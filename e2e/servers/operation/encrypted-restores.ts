@@ -118,12 +118,18 @@ async function servesOnlyWithPassword(run: Run): Promise<void> {
   const download = ['/scripts/transfer-tls.sh', 'download', `${addressOf(0)}:${PORT}`, '/notes/file'];
   const variables = { PATH: restore.restorePod.variables.PATH, FILE_TOKEN: 'wrong' };
   const container = restore.pod.container('fetch-backup');
-  const isRefused = async () => /401 Unauthorized/.test((await restore.pod.exec(download, { container, variables })).output);
+  const isRefused = async () =>
+    /401 Unauthorized/.test((await restore.pod.exec(download, { container, variables })).output);
   await waitFor('the refusal', 60, isRefused, 500);
 }
 
 async function copiesAgainAfterFailedLoad(run: Run): Promise<void> {
-  const old = new Member(run, POSTGRES.image, render((chart) => POSTGRES.declare(chart, {})), 1);
+  const old = new Member(
+    run,
+    POSTGRES.image,
+    render((chart) => POSTGRES.declare(chart, {})),
+    1,
+  );
   old.variables.POD_NAME = 'db-0';
   await startAll([old]);
   await POSTGRES.store(old, WORD);
@@ -142,7 +148,11 @@ async function copiesAgainAfterFailedLoad(run: Run): Promise<void> {
     pod.start();
     await waitFor('the load to fail', 120, () => pod.log.includes('The backup cannot be restored'));
     // The temporary server has left the process group of its container.
-    await pod.exec(['sh', '-c', `for file in ${POSTGRES.volume}/*/postmaster.pid; do pg_ctl stop -D "\${file%/*}"; done`]);
+    await pod.exec([
+      'sh',
+      '-c',
+      `for file in ${POSTGRES.volume}/*/postmaster.pid; do pg_ctl stop -D "\${file%/*}"; done`,
+    ]);
     await pod.kill();
 
     await sql(old, 'ALTER TABLE words DROP CONSTRAINT allowed');
@@ -156,12 +166,23 @@ async function copiesAgainAfterFailedLoad(run: Run): Promise<void> {
 }
 
 function caseOf(server: DataServer, behaviour: string, test: Case['test']): Case {
-  return { title: `${server.name}: with tls, restoreFrom ${behaviour}`, image: server.image, install: installRclone, test };
+  return {
+    title: `${server.name}: with tls, restoreFrom ${behaviour}`,
+    image: server.image,
+    install: installRclone,
+    test,
+  };
 }
 
 export const ENCRYPTED_RESTORE_CASES: readonly Case[] = [
-  ...DATA_SERVERS.map((server) => caseOf(server, 'sends nothing in the clear', (run) => sendsNothingInClear(run, server))),
+  ...DATA_SERVERS.map((server) =>
+    caseOf(server, 'sends nothing in the clear', (run) => sendsNothingInClear(run, server)),
+  ),
   caseOf(POSTGRES, 'loads nothing from a pod with a certificate of another authority', refusesOtherAuthority),
   caseOf(POSTGRES, 'serves the backup only to those who know the password', servesOnlyWithPassword),
-  caseOf(POSTGRES, "is fetched again by the server's container after a copy has not loaded", copiesAgainAfterFailedLoad),
+  caseOf(
+    POSTGRES,
+    "is fetched again by the server's container after a copy has not loaded",
+    copiesAgainAfterFailedLoad,
+  ),
 ];

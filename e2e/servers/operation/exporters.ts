@@ -154,7 +154,9 @@ async function followsChangedPassword(run: Run): Promise<void> {
 }
 
 async function worksAfterRestore(run: Run): Promise<void> {
-  const [pod] = postgresMembers(run, { backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) } });
+  const [pod] = postgresMembers(run, {
+    backup: { schedule: Cron.daily(), verify: Cron.weekly(), storage: Size.gibibytes(1) },
+  });
   await startPods([pod]);
   await sql(pod, "CREATE TABLE words AS SELECT 'ours' AS word");
   succeeded(await pod.runBackup());

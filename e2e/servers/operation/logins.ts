@@ -56,12 +56,17 @@ async function verifiesMySql(run: Run): Promise<void> {
     const script = `${pageBlock('../reference/server-options.md', 'trust-store')}\nexec java "$@"`;
     const client = ['-cp', `${javaLibraries('connector-j')}/*`, JDBC_CLIENT, url, 'shop', PASSWORD];
     const variables = { PATH: process.env.PATH!, TMPDIR: pod.file('tmp'), JAVA_HOME, CA_FILE };
-    return /^(connected|refused).*/m.exec(succeeded(await execute(['sh', '-ec', script, 'sh', ...client], variables)))![0];
+    return /^(connected|refused).*/m.exec(
+      succeeded(await execute(['sh', '-ec', script, 'sh', ...client], variables)),
+    )![0];
   };
   const ofServer = await connects(pod.file('etc/tls/ca.crt'));
   // This replaces the files of the authority in the folder of the run.
   addCertificate(run, [], names);
-  deepStrictEqual([ofServer, await connects(run.folder.file('ca.crt'))], ['connected', 'refused: SSLHandshakeException']);
+  deepStrictEqual(
+    [ofServer, await connects(run.folder.file('ca.crt'))],
+    ['connected', 'refused: SSLHandshakeException'],
+  );
 }
 
 export const LOGIN_CASES: readonly Case[] = [

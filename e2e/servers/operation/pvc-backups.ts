@@ -76,7 +76,11 @@ class BackedUpMember extends Member {
 }
 
 async function start(run: Run, server: DataServer, backup: BackupOptions = BACKUP): Promise<BackedUpMember> {
-  const pod = new BackedUpMember(run, server.image, render((chart) => server.declare(chart, { backup })));
+  const pod = new BackedUpMember(
+    run,
+    server.image,
+    render((chart) => server.declare(chart, { backup })),
+  );
   await startAll([pod]);
   return pod;
 }
@@ -185,7 +189,10 @@ async function makesRoom(run: Run): Promise<void> {
   const folder = pod.file('backup');
   // Each backup has about 1.07 MiB, so there is room for six.
   runTool('mount', '-t', 'tmpfs', '-o', 'size=7m', 'tmpfs', folder);
-  const times = () => readdirSync(folder).flatMap((name) => /^db-(2020\d+T\d\d).*gz$/.exec(name)?.[1] ?? []).sort();
+  const times = () =>
+    readdirSync(folder)
+      .flatMap((name) => /^db-(2020\d+T\d\d).*gz$/.exec(name)?.[1] ?? [])
+      .sort();
   const addMegabytes = (count: number) =>
     sql(pod, `INSERT INTO noise SELECT md5(random()::text) FROM generate_series(1, ${60_000 * count})`);
   try {

@@ -113,8 +113,9 @@ function declareServers(scope: Construct): void {
   const nats = new Nats(scope, 'nats', { ...STORED, version: '2.14.5', credentials });
   nats.workload.addNetworkPolicy();
   nats.connect(client);
-  new Prometheus(scope, 'prometheus', { ...STORED, version: '3.13.2' }).workload.addNetworkPolicy();
-  new Memcached(scope, 'memcached', { ...ANY, version: '1.6.45' }).workload.addNetworkPolicy();
+  const prometheus = new Prometheus(scope, 'prometheus', { ...STORED, version: '3.13.2' });
+  const memcached = new Memcached(scope, 'memcached', { ...ANY, version: '1.6.45' });
+  for (const { workload } of [prometheus, memcached]) workload.addNetworkPolicy({ clients: [client] });
 }
 
 function declareSqlServers(scope: Construct, client: StatefulWorkload): void {

@@ -56,7 +56,12 @@ export const MEMCACHED: CacheDriver = {
   write: askMemcached('set key 0 0 4', 'kept'),
   read: askMemcached('get key'),
   answers: { empty: 'END\r\n', stored: 'VALUE key 0 4\r\nkept\r\nEND\r\n' },
-  declare: (chart) => new Memcached(chart, 'cache', { version: MEMCACHED_VERSION, replicas: 1, workload: { acknowledge: { 'server-port-open': 'a test' } } }),
+  declare: (chart) =>
+    new Memcached(chart, 'cache', {
+      version: MEMCACHED_VERSION,
+      replicas: 1,
+      workload: { acknowledge: { 'server-port-open': 'a test' } },
+    }),
 };
 
 export function cacheTest(cache: CacheDriver): SmokeTest {

@@ -90,7 +90,9 @@ data:
       \if :{?app_password}
         ALTER ROLE :"app_user" PASSWORD :'app_password';
       \endif
-      SELECT format('CREATE DATABASE %I OWNER %I %s', :'app_database', :'app_user', :'locale') WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database') \gexec
+      -- A new database is closed to other users, who could otherwise see the names of its tables. An existing one keeps its privileges.
+      SELECT format('CREATE DATABASE %I OWNER %I %s', :'app_database', :'app_user', :'locale'), format('REVOKE ALL ON DATABASE %I FROM PUBLIC', :'app_database')
+      WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database') \gexec
     \endif
   backup.sh: |
     #!/bin/bash
@@ -473,7 +475,7 @@ data:
       local lines
       note_omissions_of_database && [ -s "$notes/omissions" ] || return 0
       lines=$(as_omissions "$kind" < "$notes/omissions")
-      printf '%s\n' "$lines" >&2
+      sed "/^$EPOCH /d" <<< "$lines" >&2
       as_comments "$lines" | gzip >> "$1"
     }
     fill_pipe() {
@@ -566,17 +568,18 @@ data:
       for ((attempt = 1; ; attempt++)); do
         attempt_database "$1"
         [ "$outcome" != complete ] || break
-        truncate -s "$size" "$1"
         if [ "$outcome" = stopped ]; then
           echo "Restarting the dump of the database $PGDATABASE, because a migration has changed these tables: ${changed//$'\n'/, }." >&2
         elif is_dropped; then
           echo "The database $PGDATABASE is left out, because it has been dropped." >&2
+          truncate -s "$size" "$1"
           outcome=dropped && break
         elif [[ $outcome != failed && $attempt -lt $MOST_ATTEMPTS ]]; then
           echo "Restarting the dump of the database $PGDATABASE, because a migration may have caused the error above." >&2
         else
           outcome=failed && break
         fi
+        truncate -s "$size" "$1"
         [ "$outcome" = unlocked ] || wait_for_migration
       done
       [ "$outcome" != complete ] || append_omissions "$1"
@@ -597,11 +600,13 @@ data:
     EXTENSION_OWNERS="
       SELECT format('the owner %s of the extension %s in %s, which postgres will own', rolname, extname, current_database())
       FROM pg_extension JOIN pg_roles ON pg_roles.oid = extowner WHERE pg_extension.oid >= 16384 AND rolname <> 'postgres'"
+    EPOCH='cdk8s-stateful epoch'
     TRANSACTION_ID_COLUMNS="
-      WITH RECURSIVE derived AS (SELECT oid, typelem, typbasetype FROM pg_type WHERE typelem <> 0 OR typbasetype <> 0), types (id) AS (
-        SELECT oid FROM pg_type WHERE typname IN ('xid', 'xid8', 'pg_snapshot', 'txid_snapshot') AND oid < 16384
-        UNION SELECT derived.oid FROM derived JOIN types ON id = greatest(typelem, typbasetype))
-      SELECT format('the counter of transaction IDs, so the values of the column %s.%I in %s cannot be compared with new IDs', attrelid::regclass, attname, current_database())
+      WITH RECURSIVE derived AS (SELECT oid, typelem, typbasetype FROM pg_type WHERE typelem <> 0 OR typbasetype <> 0), types (id, has_epoch) AS (
+        SELECT oid, typname <> 'xid' FROM pg_type WHERE typname IN ('xid', 'xid8', 'pg_snapshot', 'txid_snapshot') AND oid < 16384
+        UNION SELECT derived.oid, has_epoch FROM derived JOIN types ON id = greatest(typelem, typbasetype))
+      SELECT DISTINCT CASE WHEN atttypid = ANY (ARRAY(SELECT id FROM types WHERE has_epoch)) THEN '$EPOCH ' || (txid_snapshot_xmax(txid_current_snapshot()) >> 32)
+        ELSE format('the counter of transaction IDs, so the values of the column %s.%I in %s cannot be compared with new IDs', attrelid::regclass, attname, current_database()) END
       FROM pg_attribute WHERE atttypid = ANY (ARRAY(SELECT id FROM types)) AND attnum > 0 AND attislocal AND attrelid >= 16384
         AND (SELECT relkind IN ('r', 'p') AND relpersistence <> 't' FROM pg_class WHERE oid = attrelid)"
     GENERATED_COLUMNS="
@@ -620,7 +625,7 @@ data:
       ask_session omissions "$question" || ask_for_omissions "$PGDATABASE" "$question" > "$notes/omissions"
     }
     as_omissions() {
-      tr -d '\r' | LC_ALL=C sed "s/.*/The $1 leaves out &./"
+      tr -d '\r' | LC_ALL=C sed "/^$EPOCH [0-9]*\$/!s/.*/The $1 leaves out &./"
     }
     as_comments() {
       [ -z "$1" ] || printf '%s\n' "-- ${1//$'\n'/$'\n-- '}"
@@ -964,7 +969,7 @@ data:
     }
     restore() {
       local -x LOAD_OPTIONS PGOPTIONS
-      LOAD_OPTIONS="$(sql --command="$NO_LIMITS_QUERY") $OWN_ROLE -c array_nulls=on"
+      LOAD_OPTIONS="$(sql --command="$NO_LIMITS_QUERY") $OWN_ROLE -c array_nulls=on -c timescaledb.restoring=on"
       PGOPTIONS=$LOAD_OPTIONS
       echo "Restoring the backup."
       /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start tries again from the beginning."
@@ -982,6 +987,10 @@ data:
           *) bash -e "$file" ;;
         esac || fail "$file has failed. The next start tries again from the beginning."
       done
+    }
+    begin_epoch() {
+      pg_resetwal "--epoch=$1" "$NEW" > /dev/null
+      echo "The data has stored transaction IDs, so new ones begin with the epoch $1."
     }
     create() {
       local arguments for_loading=() no_limits=(--statement_timeout=0)
@@ -1003,6 +1012,7 @@ data:
         run_init_scripts
       fi
       stop_server
+      if [ -e "$BACKUP" ] && [ -s "$PGHOST/epoch" ]; then begin_epoch $(($(cat "$PGHOST/epoch") + 1)); fi
     }
     knows_first_data() {
       find_copies || return
@@ -1278,6 +1288,26 @@ data:
       local database
       as_administrator postgres --command='SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY 1' |
         while IFS= read -r database; do report_extensions "$database"; done
+    }
+    reindex_for_processor() {
+      as_administrator "$1" --file=- <<'END'
+    SELECT DISTINCT format('REINDEX INDEX %s', indexrelid::regclass),
+      format('SELECT %L', format('The index %s in %s was rebuilt, because the server has moved to another kind of processor.', indexrelid::regclass, current_database()))
+    FROM pg_index JOIN pg_class ON pg_class.oid = indexrelid AND relkind = 'i' AND relpersistence <> 't'
+      JOIN pg_depend ON classid = 'pg_opclass'::regclass AND objid = ANY (indclass) AND deptype = 'e'
+      JOIN pg_extension ON pg_extension.oid = refobjid AND extname IN ('pg_trgm', 'pg_bigm', 'ltree') \gexec
+    END
+    }
+    follow_processor() {
+      local note=$PGDATA/cdk8s-processor processor databases database
+      processor=$(uname -m)
+      [ "$(cat "$note" 2> /dev/null)" != "$processor" ] || return 0
+      if [ -e "$note" ]; then
+        echo mixed > "$note" && sync "$note" || return
+        databases=$(as_administrator postgres --command='SELECT datname FROM pg_database WHERE datallowconn') || return
+        while IFS= read -r database; do reindex_for_processor "$database" || return; done <<< "$databases"
+      fi
+      echo "$processor" > "$note"
     }
   lib.sh: |
     # For the comments, see assets/postgres/lib.sh in the package cdk8s-stateful.
@@ -1658,6 +1688,10 @@ data:
   recovery-hook.sh: |
     # For the comments, see assets/common/recovery-hook.sh in the package cdk8s-stateful.
     recovery() {
+      if [ "$1" = begin ] && [ -e /scripts/earlier-copy.sh ] && [ -z "${IS_TRIAL:-}" ]; then
+        /scripts/earlier-copy.sh "$DATA" &
+        wait $! || return
+      fi
       if [ -n "${RECOVERY:-}" ] && [ -e /scripts/recovery.sh ]; then
         DATA=$DATA /scripts/recovery.sh "$@" &
       elif [ "$1" = may_create ] && [ -e /scripts/copy.sh ]; then
@@ -1702,6 +1736,7 @@ data:
     CREATION="^(-- )?CREATE DATABASE $NAME WITH "
     LEFT_OUT='The (copy|backup) leaves out '
     INCOMPLETE='cdk8s-stateful incomplete '
+    EPOCH='cdk8s-stateful epoch '
     COLUMN_VERSION='( SET \(([a-z_]+=[^ ,]+, )*)pg_attver=[0-9]+'
     REPACK_TRIGGER='^CREATE TRIGGER "?(z_)?repack_trigger"? '
     quotes=\$q$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')\$
@@ -1730,7 +1765,7 @@ data:
       statements | sed -nE -e '1s/.*/first line\n&/p' -e "/^ALTER /{/$COLUMN_VERSION/s/.*/column version/p;}" \
         -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
         -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA|TABLESPACE) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
-        -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
+        -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|-- $EPOCH|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
         -e "/$REPACK_TRIGGER/p" -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
     }
     has() {
@@ -1975,6 +2010,7 @@ data:
     fi
     if has "$REPACK_TRIGGER"; then drop_repack_triggers; fi
     name_what_the_dump_lacks
+    sed -nE "s/^-- $EPOCH([0-9]{1,9})\$/\1/p" "$OUTLINE" | sort -n | tail -n 1 > "$PGHOST/epoch"
     fit_roles
     as_administrator postgres --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/loaded.sql
     rm "$OUTLINE" "$PROPERTIES"
@@ -2179,6 +2215,7 @@ data:
       report_collations
       until set_accounts; do sleep 10; done
       report_all_extensions
+      until follow_processor; do sleep 60; done &
     fi
     outdated=unknown
     while :; do

@@ -95,20 +95,26 @@ data:
       \if :{?app_password}
         ALTER ROLE :"app_user" PASSWORD :'app_password';
       \endif
-      SELECT format('CREATE DATABASE %I OWNER %I %s', :'app_database', :'app_user', :'locale') WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database') \gexec
+      -- A new database is closed to other users, who could otherwise see the names of its tables. An existing one keeps its privileges.
+      SELECT format('CREATE DATABASE %I OWNER %I %s', :'app_database', :'app_user', :'locale'), format('REVOKE ALL ON DATABASE %I FROM PUBLIC', :'app_database')
+      WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'app_database') \gexec
     \endif
   backup-files.sh: |
     #!/bin/sh
     # For the comments, see assets/common/backup-files.sh in the package cdk8s-stateful.
     set -eu
     . /scripts/flush.sh
+    . /scripts/pvc-origins.sh
     cd "$(dirname "$BACKUP_FILE")"
+    SPARE_BYTES=65536
     check_backup() {
       [ ! -e /scripts/check-backup.sh ] || /scripts/check-backup.sh
     }
     clean() {
+      incomplete_size=$(largest_size .incomplete-*)
       rm -rf .incomplete-*
       check_backup
+      [ $# -eq 0 ] || make_room "$@"
     }
     commit() {
       check_backup
@@ -121,8 +127,10 @@ data:
       name="$1-$(date -u -d "@$began" +%Y%m%dT%H%M%SZ).$2"
       flush "$BACKUP_FILE"
       [ ! -e /notes/origin ] || cp /notes/origin "$BACKUP_FILE.origin" || echo "Warning: the origin of this backup cannot be noted, for the reason above." >&2
-      if [ -d /notes ] && [ -e "$BACKUP_FILE.empty-tables" ]; then cp "$BACKUP_FILE.empty-tables" /notes/empty-tables; fi
-      for suffix in origin empty-tables dump-1 dump-2; do
+      for note in empty-tables changed-values; do
+        if [ -d /notes ] && [ -e "$BACKUP_FILE.$note" ]; then cp "$BACKUP_FILE.$note" "/notes/$note"; fi
+      done
+      for suffix in origin empty-tables changed-values dump-1 dump-2; do
         [ -e "$BACKUP_FILE.$suffix" ] || continue
         flush "$BACKUP_FILE.$suffix"
         mv "$BACKUP_FILE.$suffix" "$name.$suffix"
@@ -132,11 +140,13 @@ data:
       mv "$BACKUP_FILE" latest
       flush .
     }
+    largest_size() {
+      { echo 0 && stat -L -c %s "$@" 2> /dev/null; } | sort -n | tail -n 1
+    }
     is_large() {
       size=$(stat -c %s "$1")
       shift
-      largest=$(stat -c %s "$@" | sort -n | tail -n 1)
-      [ "$size" -gt $((2 * largest)) ]
+      [ "$size" -gt $((2 * $(largest_size "$@"))) ]
     }
     newest_clean() {
       for backup in "$@"; do [ -e "$backup.empty-tables" ] || echo "$backup"; done | tail -n 1
@@ -151,25 +161,67 @@ data:
       while [ $# -gt 0 ] && [ -e "$1.empty-tables" ]; do shift; done
       [ $# -gt 0 ] && is_last_of_origin "$candidate" "$1"
     }
-    prune() {
+    is_last_of_recent_day() {
+      [ "${1%T*}" != "${2%T*}" ] && [ "$(printf '%s\n' "$@" | cut -d T -f 1 | uniq | wc -l)" -le "$keep" ]
+    }
+    verdicts() {
       keep=$3
       set -- "$1"-????????T??????Z."$2"
+      [ -e "$1" ] || return 0
       last_clean=$(newest_clean "$@")
-      while [ $# -gt "$keep" ]; do
-        if is_large "$@"; then
-          echo "$1 stays, since all newer backups have less than half its size. Delete it if no data was lost."
+      while [ $# -gt 0 ]; do
+        if [ $# -le "$keep" ] || [ "$1" = "$(readlink latest)" ]; then
+          verdict=recent
+        elif is_large "$@"; then
+          verdict=large
         elif is_last_of_origin "$1" "$2"; then
-          echo "$1 stays, since the next backup is of another database, as after a lost disk. Delete it if no data was lost."
+          verdict=origin
         elif [ "$1" = "$last_clean" ]; then
-          echo "$1 stays, since all newer backups have tables that a migration changed during the dump."
+          verdict=clean
         elif is_last_clean_of_origin "$@"; then
-          echo "$1 stays, since all newer backups of its database have tables that a migration changed. Delete it if no data was lost."
-        elif [ "$1" != "$(readlink latest)" ]; then
-          rm -f "$1" "$1.origin" "$1.empty-tables" "$1".dump-[12]
+          verdict=clean-of-origin
+        elif is_last_of_recent_day "$@"; then
+          verdict=daily
+        else
+          verdict=outdated
         fi
+        echo "$verdict $1"
         shift
       done
-      printf '%s\n' "$@"
+    }
+    delete() {
+      rm -f "$1" "$1.origin" "$1.empty-tables" "$1.changed-values" "$1".dump-[12]
+    }
+    make_room() {
+      last_size=$(largest_size latest)
+      needed=$((2 * (last_size > incomplete_size ? last_size : incomplete_size) + SPARE_BYTES))
+      free=$(($(df -Pk . | awk 'END { print $4 }') * 1024))
+      [ "$free" -lt "$needed" ] || return 0
+      for name in $(verdicts "$@" | sed -n 's/^daily //p'); do
+        [ "$free" -lt "$needed" ] || break
+        [ "$(stat -c %h "$name")" = 1 ] || continue
+        free=$((free + $(largest_size "$name") + $(largest_size "$name.dump-1") + $(largest_size "$name.dump-2")))
+        delete "$name"
+        echo "Deleted $name, the last backup of its day, because the PVC lacks the room for the next dump. To keep such backups, raise backup.storage."
+      done
+    }
+    prune() {
+      verdicts=$(verdicts "$@")
+      echo "$verdicts" | while read -r verdict name; do
+        case $verdict in
+          recent) echo "$name" ;;
+          daily) echo "$name stays, since it is the last backup of its day." ;;
+          large) echo "$name stays, since all newer backups have less than half its size. Delete it if no data was lost." ;;
+          origin) echo "$name stays, since the next backup is of another database, as after a lost disk. Delete it if no data was lost." ;;
+          clean) echo "$name stays, since all newer backups have tables that a migration changed during the dump." ;;
+          clean-of-origin) echo "$name stays, since all newer backups of its database have tables that a migration changed. Delete it if no data was lost." ;;
+          outdated) delete "$name" ;;
+        esac
+      done
+      store_accepted_origin
+      doubt=$(doubt_about_latest)
+      [ -z "$doubt" ] || echo "Warning: $doubt"
+      [ -z "${CHANGED_VALUES_EXIT_CODE:-}" ] || /scripts/changed-values.sh "$CHANGED_VALUES_EXIT_CODE"
       [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
     }
     "$@"
@@ -360,11 +412,16 @@ data:
         END {
           for (i = count; i > 0; i--) {
             if (writer[i] != own) { verdict[i] = "foreign"; continue }
+            # Only the time in a name has a capital T.
+            day = substr(name[i], 1, index(name[i], "T"))
+            is_last_of_recent_day = day != newer_day && ++days <= keep + 0
+            newer_day = day
             if (++seen <= keep + 0 || name[i] == new) verdict[i] = "recent"
             else if (name[i] in is_verified && !has_verified) verdict[i] = "verified"
             else if (name[i] in is_skipped) verdict[i] = "skipped"
             else if (size[i] > 2 * largest) verdict[i] = "large"
             else if (!(name[i] in has_empty_tables) && !has_clean) verdict[i] = "clean"
+            else if (is_last_of_recent_day) verdict[i] = "daily"
             else verdict[i] = "outdated"
             if (!(name[i] in has_empty_tables)) has_clean = 1
             if (name[i] in is_verified) has_verified = 1
@@ -460,6 +517,7 @@ data:
     }
     put_backup() {
       [ ! -e "$1.empty-tables" ] || put "$1.empty-tables" "$2.empty-tables" || return
+      [ ! -e "$1.changed-values" ] || put "$1.changed-values" "$2.changed-values" || return
       put "$1" "$2" || return
       for suffix in dump-1 dump-2; do
         [ -e "$1.$suffix" ] || continue
@@ -480,7 +538,7 @@ data:
       s3 deletefile ":s3:$FOLDER/$1" < /dev/null || fail "The new backup is in the bucket, but the old $1 cannot be deleted, for the reason above."
     }
     renew_notes() {
-      for note in $(printf '%s\n' "$listing" | sed -nE 's/^0 ([a-z][0-9a-f]{15}\.used)$/\1/p'); do
+      for note in $(printf '%s\n' "$listing" | sed -nE 's/^0 ([a-z][0-9a-f]{15}\.(used|skipped))$/\1/p'); do
         put_note "$note" || echo "Warning: $FOLDER/$note cannot be written again, for the reason above. Do not let it expire."
       done
     }
@@ -493,6 +551,7 @@ data:
       verdicts "$listing" "$new" "$1" | while read -r verdict name; do
         case $verdict in
           recent) echo "$name" ;;
+          daily) echo "$name stays, since it is the last backup of its day." ;;
           verified) echo "$name stays, since it is the last one that has passed a trial restore." ;;
           clean) echo "$name stays, since all newer backups have tables that a migration changed during the dump." ;;
           skipped) echo "$name stays, since it is the last backup before the server's data was replaced. Delete it if you do not need its writes." ;;
@@ -500,13 +559,14 @@ data:
           foreign) echo "$name stays, since another database or another cluster has written it. See $PAGE#which-backups-are-deleted." ;;
           outdated)
             delete "$name"
-            for mark in "$name.verified" "$name.empty-tables" "$name.dump-1" "$name.dump-2"; do
+            for mark in "$name.verified" "$name.empty-tables" "$name.changed-values" "$name.dump-1" "$name.dump-2"; do
               if has_file "$listing" "$mark"; then delete "$mark"; fi
             done
             ;;
         esac
       done
       [ -n "$(newest_in_series "$listing" "$(cluster_id)")" ] || echo "Warning: $(wait_warning)"
+      [ -z "${CHANGED_VALUES_EXIT_CODE:-}" ] || /scripts/changed-values.sh "$CHANGED_VALUES_EXIT_CODE"
       [ -z "${EMPTY_TABLES_EXIT_CODE:-}" ] || /scripts/empty-tables.sh "$EMPTY_TABLES_EXIT_CODE"
     }
     wait_warning() {
@@ -742,6 +802,9 @@ data:
     To restore a backup, set $(how_to_name '<name>') in backup. To load other data, set restoreFrom.
     $HOW_TO_START_EMPTY"
     }
+    was_choice_loaded() {
+      ! has_file "$listing" "$CHOICE.skipped" && events_in "$listing" | cut -d ' ' -f 2,4 | grep -qxF "loaded $CHOSEN_FILE"
+    }
     follow_when_empty() {
       name=$next
       [ -n "$name" ] || wait_for_name
@@ -752,7 +815,10 @@ data:
         warning=" Warning: it has less than half the size of $larger. If data was lost in between, go back to that backup."
       fi
       if [ "${CHOSEN_FILE:-$name}" != "$name" ]; then
-        warning="${warning:-} whenEmpty names $CHOSEN_FILE, but that choice has been used, or was made while the server had data."
+        was_choice_loaded || wait_because "whenEmpty has named $CHOSEN_FILE since the server had data, so that choice may be out of date.
+    To restore it, set $(how_to_name "$CHOSEN_FILE") in backup.
+    To continue from $(describe "$name"), set whenEmpty: WhenEmpty.restoreNewest()."
+        warning="${warning:-} whenEmpty names $CHOSEN_FILE, but that choice has been used."
       fi
       restore "$name"
     }
@@ -795,14 +861,20 @@ data:
       try_rollback || answer refused "$ROLLBACK_FILE cannot be downloaded:
     $(last_error)"
     }
+    note_of_skipped_choice() {
+      [ -n "${CHOICE:-}" ] && [ ! -e "$NOTES/$CHOICE.used" ] || return 0
+      listing=$(bucket list) || return
+      is_used "$CHOICE" || echo "$CHOICE.skipped"
+    }
     notes() {
       cluster=$(/scripts/bucket.sh cluster_id)
       files=$(for file in "$NOTES"/*; do echo "${file##*/}"; done)
       loads=$(echo "$files" | sed -nE "s/^[[:alnum:]_.=@+-]+\.(loaded|restored)-([0-9]{8}T[0-9]{6}Z)\$/\2 &-$cluster/p" | sort | cut -d ' ' -f 2)
       used=$(echo "$files" | sed -nE '/^[a-z][0-9a-f]{15}\.used$/p')
-      set -- $loads $used ${CHOICE:+"$CHOICE.used"} ${RESTORE_SOURCE:+"$RESTORE_SOURCE.used"}
-      [ $# -gt 0 ] || return 0
-      bucket add_notes "$@" && return
+      if skipped=$(note_of_skipped_choice); then
+        set -- $loads $used $skipped ${CHOICE:+"$CHOICE.used"} ${RESTORE_SOURCE:+"$RESTORE_SOURCE.used"}
+        if [ $# -eq 0 ] || bucket add_notes "$@"; then return 0; fi
+      fi
       echo "The bucket does not know yet what the server has loaded, and this is tried again: $(last_error)"
       return 1
     }
@@ -1080,7 +1152,7 @@ data:
       local lines
       note_omissions_of_database && [ -s "$notes/omissions" ] || return 0
       lines=$(as_omissions "$kind" < "$notes/omissions")
-      printf '%s\n' "$lines" >&2
+      sed "/^$EPOCH /d" <<< "$lines" >&2
       as_comments "$lines" | gzip >> "$1"
     }
     fill_pipe() {
@@ -1173,17 +1245,18 @@ data:
       for ((attempt = 1; ; attempt++)); do
         attempt_database "$1"
         [ "$outcome" != complete ] || break
-        truncate -s "$size" "$1"
         if [ "$outcome" = stopped ]; then
           echo "Restarting the dump of the database $PGDATABASE, because a migration has changed these tables: ${changed//$'\n'/, }." >&2
         elif is_dropped; then
           echo "The database $PGDATABASE is left out, because it has been dropped." >&2
+          truncate -s "$size" "$1"
           outcome=dropped && break
         elif [[ $outcome != failed && $attempt -lt $MOST_ATTEMPTS ]]; then
           echo "Restarting the dump of the database $PGDATABASE, because a migration may have caused the error above." >&2
         else
           outcome=failed && break
         fi
+        truncate -s "$size" "$1"
         [ "$outcome" = unlocked ] || wait_for_migration
       done
       [ "$outcome" != complete ] || append_omissions "$1"
@@ -1206,11 +1279,13 @@ data:
     EXTENSION_OWNERS="
       SELECT format('the owner %s of the extension %s in %s, which postgres will own', rolname, extname, current_database())
       FROM pg_extension JOIN pg_roles ON pg_roles.oid = extowner WHERE pg_extension.oid >= 16384 AND rolname <> 'postgres'"
+    EPOCH='cdk8s-stateful epoch'
     TRANSACTION_ID_COLUMNS="
-      WITH RECURSIVE derived AS (SELECT oid, typelem, typbasetype FROM pg_type WHERE typelem <> 0 OR typbasetype <> 0), types (id) AS (
-        SELECT oid FROM pg_type WHERE typname IN ('xid', 'xid8', 'pg_snapshot', 'txid_snapshot') AND oid < 16384
-        UNION SELECT derived.oid FROM derived JOIN types ON id = greatest(typelem, typbasetype))
-      SELECT format('the counter of transaction IDs, so the values of the column %s.%I in %s cannot be compared with new IDs', attrelid::regclass, attname, current_database())
+      WITH RECURSIVE derived AS (SELECT oid, typelem, typbasetype FROM pg_type WHERE typelem <> 0 OR typbasetype <> 0), types (id, has_epoch) AS (
+        SELECT oid, typname <> 'xid' FROM pg_type WHERE typname IN ('xid', 'xid8', 'pg_snapshot', 'txid_snapshot') AND oid < 16384
+        UNION SELECT derived.oid, has_epoch FROM derived JOIN types ON id = greatest(typelem, typbasetype))
+      SELECT DISTINCT CASE WHEN atttypid = ANY (ARRAY(SELECT id FROM types WHERE has_epoch)) THEN '$EPOCH ' || (txid_snapshot_xmax(txid_current_snapshot()) >> 32)
+        ELSE format('the counter of transaction IDs, so the values of the column %s.%I in %s cannot be compared with new IDs', attrelid::regclass, attname, current_database()) END
       FROM pg_attribute WHERE atttypid = ANY (ARRAY(SELECT id FROM types)) AND attnum > 0 AND attislocal AND attrelid >= 16384
         AND (SELECT relkind IN ('r', 'p') AND relpersistence <> 't' FROM pg_class WHERE oid = attrelid)"
     GENERATED_COLUMNS="
@@ -1229,7 +1304,7 @@ data:
       ask_session omissions "$question" || ask_for_omissions "$PGDATABASE" "$question" > "$notes/omissions"
     }
     as_omissions() {
-      tr -d '\r' | LC_ALL=C sed "s/.*/The $1 leaves out &./"
+      tr -d '\r' | LC_ALL=C sed "/^$EPOCH [0-9]*\$/!s/.*/The $1 leaves out &./"
     }
     as_comments() {
       [ -z "$1" ] || printf '%s\n' "-- ${1//$'\n'/$'\n-- '}"
@@ -1661,7 +1736,7 @@ data:
     }
     restore() {
       local -x LOAD_OPTIONS PGOPTIONS
-      LOAD_OPTIONS="$(sql --command="$NO_LIMITS_QUERY") $OWN_ROLE -c array_nulls=on"
+      LOAD_OPTIONS="$(sql --command="$NO_LIMITS_QUERY") $OWN_ROLE -c array_nulls=on -c timescaledb.restoring=on"
       PGOPTIONS=$LOAD_OPTIONS
       echo "Restoring the backup."
       /scripts/restore.sh "$BACKUP" || fail "The backup cannot be restored, for the reason above. The next start tries again from the beginning."
@@ -1679,6 +1754,10 @@ data:
           *) bash -e "$file" ;;
         esac || fail "$file has failed. The next start tries again from the beginning."
       done
+    }
+    begin_epoch() {
+      pg_resetwal "--epoch=$1" "$NEW" > /dev/null
+      echo "The data has stored transaction IDs, so new ones begin with the epoch $1."
     }
     create() {
       local arguments for_loading=() no_limits=(--statement_timeout=0)
@@ -1700,6 +1779,7 @@ data:
         run_init_scripts
       fi
       stop_server
+      if [ -e "$BACKUP" ] && [ -s "$PGHOST/epoch" ]; then begin_epoch $(($(cat "$PGHOST/epoch") + 1)); fi
     }
     knows_first_data() {
       find_copies || return
@@ -1980,6 +2060,26 @@ data:
       local database
       as_administrator postgres --command='SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY 1' |
         while IFS= read -r database; do report_extensions "$database"; done
+    }
+    reindex_for_processor() {
+      as_administrator "$1" --file=- <<'END'
+    SELECT DISTINCT format('REINDEX INDEX %s', indexrelid::regclass),
+      format('SELECT %L', format('The index %s in %s was rebuilt, because the server has moved to another kind of processor.', indexrelid::regclass, current_database()))
+    FROM pg_index JOIN pg_class ON pg_class.oid = indexrelid AND relkind = 'i' AND relpersistence <> 't'
+      JOIN pg_depend ON classid = 'pg_opclass'::regclass AND objid = ANY (indclass) AND deptype = 'e'
+      JOIN pg_extension ON pg_extension.oid = refobjid AND extname IN ('pg_trgm', 'pg_bigm', 'ltree') \gexec
+    END
+    }
+    follow_processor() {
+      local note=$PGDATA/cdk8s-processor processor databases database
+      processor=$(uname -m)
+      [ "$(cat "$note" 2> /dev/null)" != "$processor" ] || return 0
+      if [ -e "$note" ]; then
+        echo mixed > "$note" && sync "$note" || return
+        databases=$(as_administrator postgres --command='SELECT datname FROM pg_database WHERE datallowconn') || return
+        while IFS= read -r database; do reindex_for_processor "$database" || return; done <<< "$databases"
+      fi
+      echo "$processor" > "$note"
     }
   lib.sh: |
     # For the comments, see assets/postgres/lib.sh in the package cdk8s-stateful.
@@ -2412,6 +2512,29 @@ data:
       echo "The Job fails nevertheless. $reasons" >&2
       exit 1
     }
+  pvc-origins.sh: |
+    # For the comments, see assets/common/pvc-origins.sh in the package cdk8s-stateful.
+    is_accepted() {
+      [ "$1" = "${ACCEPTED_ORIGIN:-}" ] || [ -e "origin-$1.accepted" ]
+    }
+    store_accepted_origin() {
+      [ -z "${ACCEPTED_ORIGIN:-}" ] || : >> "origin-$ACCEPTED_ORIGIN.accepted"
+    }
+    doubt_about_latest() (
+      latest=$(readlink latest) || return 0
+      trusted_origin='' last_trusted='' newest=''
+      for backup in "${latest%-*}"-????????T??????Z."${latest##*Z.}"; do
+        origin=$(grep -sv '^00000000$' "$backup.origin") || continue
+        if [ -z "$trusted_origin" ] || is_accepted "$origin"; then trusted_origin=$origin; fi
+        [ "$origin" != "$trusted_origin" ] || last_trusted=$backup
+        newest=$backup newest_origin=$origin
+      done
+      [ "$newest" != "$last_trusted" ] || return 0
+      echo "The backup $newest is of another database than $last_trusted, as after a lost disk.
+    To restore the earlier data, pass '$last_trusted' as the second argument of RestoreSource.fromClaim(). For the later data, pass '$newest'.
+    If the server that makes these backups has the data that you want, set acceptOrigin: '$newest_origin' in its backup.
+    See node_modules/cdk8s-stateful/docs/guides/backups.md#when-the-origin-has-changed."
+    )
   ready.sh: |
     #!/bin/bash
     # For the comments, see assets/postgres/ready.sh in the package cdk8s-stateful.
@@ -2435,6 +2558,10 @@ data:
   recovery-hook.sh: |
     # For the comments, see assets/common/recovery-hook.sh in the package cdk8s-stateful.
     recovery() {
+      if [ "$1" = begin ] && [ -e /scripts/earlier-copy.sh ] && [ -z "${IS_TRIAL:-}" ]; then
+        /scripts/earlier-copy.sh "$DATA" &
+        wait $! || return
+      fi
       if [ -n "${RECOVERY:-}" ] && [ -e /scripts/recovery.sh ]; then
         DATA=$DATA /scripts/recovery.sh "$@" &
       elif [ "$1" = may_create ] && [ -e /scripts/copy.sh ]; then
@@ -2493,6 +2620,7 @@ data:
       echo "$text" | tee "$RECOVERY/reported"
     }
     may_create() {
+      [ ! -e /etc/tls/ca.crt ] || put "$RECOVERY/ca.crt" "$(cat /etc/tls/ca.crt)"
       answer=$(cat "$ANSWER" 2> /dev/null) || {
         [ -e "$REQUEST" ] || put "$REQUEST" first-data
         exit 1
@@ -2565,6 +2693,7 @@ data:
     CREATION="^(-- )?CREATE DATABASE $NAME WITH "
     LEFT_OUT='The (copy|backup) leaves out '
     INCOMPLETE='cdk8s-stateful incomplete '
+    EPOCH='cdk8s-stateful epoch '
     COLUMN_VERSION='( SET \(([a-z_]+=[^ ,]+, )*)pg_attver=[0-9]+'
     REPACK_TRIGGER='^CREATE TRIGGER "?(z_)?repack_trigger"? '
     quotes=\$q$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')\$
@@ -2593,7 +2722,7 @@ data:
       statements | sed -nE -e '1s/.*/first line\n&/p' -e "/^ALTER /{/$COLUMN_VERSION/s/.*/column version/p;}" \
         -e '/^COPY .* FROM stdin;$/,/^\\\.$/d' -e 's/^(CREATE POLICY .*) (USING|WITH CHECK) \(.*/\1/' \
         -e '/^(-- PostgreSQL database |\\connect |CREATE (ROLE|USER|POLICY|SCHEMA|TABLESPACE) |ALTER .* OWNER TO |ALTER DEFAULT |GRANT |REVOKE |SET SESSION AUTH)/p' \
-        -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
+        -e "/^(-- $LEFT_OUT|-- $INCOMPLETE|-- $EPOCH|(-- )?CREATE DATABASE |SET client_encoding |REFRESH MATERIALIZED VIEW |CREATE INDEX .* USING ivfflat )/p" \
         -e "/$REPACK_TRIGGER/p" -e '/^CREATE VIEW /,/;$/s/^/view /p' > "$OUTLINE"
     }
     has() {
@@ -2838,6 +2967,7 @@ data:
     fi
     if has "$REPACK_TRIGGER"; then drop_repack_triggers; fi
     name_what_the_dump_lacks
+    sed -nE "s/^-- $EPOCH([0-9]{1,9})\$/\1/p" "$OUTLINE" | sort -n | tail -n 1 > "$PGHOST/epoch"
     fit_roles
     as_administrator postgres --set app_user="${APP_USER:-}" --set app_database="${POSTGRES_DB:-}" --file=/scripts/loaded.sql
     rm "$OUTLINE" "$PROPERTIES"
@@ -3158,6 +3288,7 @@ data:
       report_collations
       until set_accounts; do sleep 10; done
       report_all_extensions
+      until follow_processor; do sleep 60; done &
     fi
     outdated=unknown
     while :; do
@@ -4387,6 +4518,8 @@ spec:
                     path: backup-files.sh
                   - key: flush.sh
                     path: flush.sh
+                  - key: pvc-origins.sh
+                    path: pvc-origins.sh
                   - key: volume-lock.sh
                     path: volume-lock.sh
                   - key: metrics-password.sh

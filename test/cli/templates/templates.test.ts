@@ -61,9 +61,7 @@ describe('the app that init writes', () => {
     const library = { name: 'cdk8s-stateful-33', version: '1.2.3', peerDependencies: { 'cdk8s-plus-33': '^2.0.0' } };
     const main = texts({ server: serverNamed('etcd')!, library })['main.ts'];
     expect(main).toContain("import * as kplus from 'cdk8s-plus-33';");
-    expect(main).toContain(
-      "addNetworkPolicy({ clients: [kplus.Pods.all(this, 'clients')] });",
-    );
+    expect(main).toContain("addNetworkPolicy({ clients: [kplus.Pods.all(this, 'clients')] });");
   });
 
   test('has a .gitignore for the files with Secrets that the guides create, but for no JavaScript', () => {

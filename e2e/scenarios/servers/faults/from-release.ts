@@ -57,7 +57,12 @@ const RELEASES: readonly Release[] = [
   // The volumes of MariaDB, and the notes .loaded and .used in a bucket. The names of the backups there are those of 0.4.0.
   { version: '0.5.0', appliesTo: ({ hasBackups }) => hasBackups === true, withBucket: true },
   // The notes .restored.
-  { version: '0.6.0', appliesTo: ({ restoresItself }) => restoresItself === true, withBucket: true, defaults: DEFAULTS },
+  {
+    version: '0.6.0',
+    appliesTo: ({ restoresItself }) => restoresItself === true,
+    withBucket: true,
+    defaults: DEFAULTS,
+  },
   // The files .empty-tables, and the warnings at the end of a dump.
   { version: '0.11.0', appliesTo: ({ id }) => SQL_SERVERS.test(id), withBucket: true, hasRootWorkload: true },
   // The files .dump-1 and .dump-2.
@@ -119,11 +124,7 @@ export function backupWith({ driver }: Trial, options: Partial<BackupOptions>): 
   return { ...usualProps(driver).backup!, ...options };
 }
 
-async function startReleased(
-  trial: Trial,
-  { version }: Release,
-  backup?: BackupOptions,
-): Promise<void> {
+async function startReleased(trial: Trial, { version }: Release, backup?: BackupOptions): Promise<void> {
   trial.library = releasedLibrary(version);
   await trial.create({ backup });
   await trial.verify();

@@ -103,10 +103,10 @@ async function withEmptyNeighbor(trial: Trial, action: (neighbor: LiveSet) => Pr
   const { context, driver, props, library } = trial;
   const { client } = context;
   const { declared, objects } = context.synth((chart) => {
- const neighbor = driver.declare(chart, NEIGHBOR, props, library);
- acceptUntestedBackups(neighbor);
- return neighbor.workload;
-});
+    const neighbor = driver.declare(chart, NEIGHBOR, props, library);
+    acceptUntestedBackups(neighbor);
+    return neighbor.workload;
+  });
   // The other objects are Secrets that both servers use.
   const own = objects.filter(({ metadata }) => metadata.name.startsWith(NEIGHBOR));
   const neighbor = await LiveSet.apply(context, { declared, objects: withOnlyMembers(own, [SECOND, LAST]) });

@@ -45,7 +45,13 @@ export const memcachedCache: Scenario = {
     const set = await startRendered(context, byName);
     const resources = { memory: { limit: Size.mebibytes(LIMIT) } };
     const byClass = context.synth(
-      (chart) => new Memcached(chart, 'memcached', { version: VERSION, replicas: 2, resources, workload: { acknowledge: { 'server-port-open': 'a test' } } }),
+      (chart) =>
+        new Memcached(chart, 'memcached', {
+          version: VERSION,
+          replicas: 2,
+          resources,
+          workload: { acknowledge: { 'server-port-open': 'a test' } },
+        }),
     );
     await new PageSteps(context, 'memcached.md').migrate(set, byClass);
     const caches = new Caches(context, set);

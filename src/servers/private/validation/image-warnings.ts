@@ -51,7 +51,8 @@ export function* imageWarnings(
     image === undefined ? undefined : (mismatchOf(image, version, software) ?? otherVendor(image, software));
   if (mismatch) yield warning(IMAGE_MISMATCH, { field: 'image', ...mismatch });
   // A digest alone does not show the tag.
-  const hasPublishedTag = image === undefined || ((isCopy(image) || isInCache(image, software.serverClass)) && (tag !== '' || digest === ''));
+  const hasPublishedTag =
+    image === undefined || ((isCopy(image) || isInCache(image, software.serverClass)) && (tag !== '' || digest === ''));
   if (!hasPublishedTag || mismatch) return;
   yield* distributionProblems({ field: tag === '' ? 'version' : 'image', tag: tag || version, isPinned }, software);
 }

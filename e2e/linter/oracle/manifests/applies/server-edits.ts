@@ -42,7 +42,8 @@ const NATS: Server = [stateful.Nats, { version: '2.14.5', ...DATA }];
 
 const having = ([create, props]: Server, more: Partial<ServerProps>): Server => [create, { ...props, ...more }];
 const inBucket = (access: stateful.BucketCredentials): stateful.BackupOptions => ({
-  schedule: Cron.daily(), verify: Cron.weekly(),
+  schedule: Cron.daily(),
+  verify: Cron.weekly(),
   bucket: Bucket.s3({ name: 'backups', credentials: access }),
   whenEmpty: stateful.WhenEmpty.restoreNewest(),
 });
