@@ -89,7 +89,10 @@ test.each<[string, (chart: Chart) => Construct]>([
     'CoreDnsPatch',
     (chart) => {
       new StatefulWorkload(chart, 'db', { replicas: 3, runAs: 1000, containers });
-      return new CoreDnsPatch(new Chart(chart.node.root, 'dns'), 'patch', { platform: DnsPlatform.k3s() });
+      return new CoreDnsPatch(new Chart(chart.node.root, 'dns'), 'patch', {
+        platform: DnsPlatform.k3s(),
+        ownsConfiguration: true,
+      });
     },
   ],
   ...SERVER_NAMES.map((name): [string, (chart: Chart) => Construct] => [
