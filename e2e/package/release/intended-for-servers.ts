@@ -24,7 +24,29 @@ export const INTENDED_FOR_SERVERS: readonly IntendedDifference[] = [
   { reason: 'The backups that follow a lost disk are doubted.', place: scripts('pvc-origins.sh', 'trial-pvc.sh') },
   { reason: 'A restoreBackup() that came too early makes the server wait.', place: scripts('choose-backup.sh') },
   { reason: 'Only pods of 0.14.0 ran this script.', place: scripts('restore-transfer.sh') },
-  { reason: TLS, place: scripts('transfer-tls.sh', 'recovery.sh') },
+  { reason: TLS, place: scripts('transfer-tls.sh', 'recovery.sh', 'renewal.sh') },
+  { reason: TLS, place: at(String.raw`ConfigMap/\S+-recovery data\.TLS_NAME`), holds: isNew },
+  {
+    reason: TLS,
+    place: at(String.raw`Deployment/\S+-restore POD\.\S+\[(TLS_FOLDER|served|tls|tmp-tls)\]`),
+    holds: isNew,
+  },
+  {
+    reason: 'A limit of ephemeral storage also covers the emptyDir volumes of the transfer with TLS.',
+    place: at(String.raw`Deployment/\S+-restore POD\.containers\[(copy|serve)\]\.resources\.limits\.ephemeral-storage`),
+    holds: ({ before, after }) => parseInt(`${after}`) > parseInt(`${before}`),
+  },
+  {
+    reason: TLS,
+    place: at(
+      String.raw`StatefulSet/\S+ POD\.initContainers\[fetch-backup\]\.(image|env\[TLS_NAME\]|volumeMounts\[tls\]|resources\.\w+\.memory)`,
+    ),
+  },
+  {
+    reason: 'Listed clients no longer reach the ports that the members use among themselves.',
+    place: at(String.raw`NetworkPolicy/(server|orders)(-members)? spec\.ingress\[\d\]\.ports\[\d\](\.port)?`),
+    holds: (difference) => !isNew(difference),
+  },
   {
     reason: EXACT,
     place: scripts(
