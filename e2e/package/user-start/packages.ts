@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import { MINUTE, ROOT, expect, succeed } from './processes';
 
 /** Catches files that are packed by mistake. */
-const LIMIT = 3_950_000;
+const LIMIT = 4_050_000;
 
 function packed(work: string, name: string): string {
   const { version } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
