@@ -7,6 +7,7 @@ set -euo pipefail
 . /scripts/dump-omissions.sh
 . /scripts/dump-values.sh
 
+# shellcheck disable=SC2034 # The sourced scripts read it.
 dumped_tables="table_schema NOT IN ($SYSTEM_DATABASES)"
 
 connect() {

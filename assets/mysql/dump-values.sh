@@ -162,6 +162,7 @@ See $VALUES_PAGE."
 
 # write_exact_copy FILE
 write_exact_copy() {
+  # shellcheck disable=SC2034 # append_warning reads dump_file.
   local is_exact=false dump_file=$1
   find_changed_values
   check_copy_of "$incurable"

@@ -81,6 +81,7 @@ print_rows() {
 print_exact_dump() {
   local probes
   plan_rows > "$notes/plan"
+  # shellcheck disable=SC2034 # emoji_definitions reads it.
   probes=$(list_probes)
   emoji_definitions emoji > "$notes/emoji"
   run_dump --skip-triggers "--where=DATABASE() = 'mysql'" | with_emoji "$notes/emoji" | LC_ALL=C sed '${/^-- Dump completed/d}'

@@ -147,6 +147,7 @@ print_dump() {
 
 dump() {
   local dumped_tables
+  # shellcheck disable=SC2034 # The sourced scripts read it.
   dumped_tables="table_schema IN ($(listed))"
   write_exact_copy "$1"
   echo "Copied databases: ${databases[*]}." >&2
