@@ -6,6 +6,7 @@ import { gunzipSync } from 'zlib';
 import { Engine, MARIADB, MYSQL } from './engines';
 import { generatedTables } from './generated-tables';
 import { Case, Dump, Fixture, Server, WAYS, expectInLog } from './server';
+import { condaPackages } from '../../harness/build/conda-packages';
 import { succeeded } from '../../harness/process/execute';
 
 /** The default character set of conda-forge's MySQL has no emoji. */
@@ -25,6 +26,16 @@ const WITH_DEFINITIONS = [
 ];
 
 const ACCEPTING = { workload: { acknowledge: { 'server-backup-changed-values': 'six digits are enough' } } };
+
+/** MariaDB runs with Debian's mawk, so that the scripts are tested with both kinds of awk. */
+const MYSQL_WITH_GAWK: Engine = {
+  ...MYSQL,
+  files: { ...MYSQL.files, awk: '#!/bin/sh\nexec /gawk/bin/gawk "$@"\n' },
+  image: () => {
+    const image = MYSQL.image();
+    return { ...image, mounts: { ...image.mounts, '/gawk': condaPackages('gawk=5.3.1') } };
+  },
+};
 
 const textOf = ({ file }: Dump): string => gunzipSync(readFileSync(file)).toString('latin1');
 const isWrittenByUs = (dump: Dump): boolean => textOf(dump).includes('INSERT INTO `app`.');
@@ -59,7 +70,11 @@ async function keepsEveryValue(fixture: Fixture, engine: Engine): Promise<void> 
 const REASONS: Readonly<Record<string, string>> = {
   'a FLOAT': 'CREATE TABLE reason (v float); INSERT INTO reason VALUES (52.520008)',
   'a label': "CREATE TABLE reason (v enum('a', '🌞'))",
-  'a byte': "CREATE TABLE reason (v char(1) CHARACTER SET ascii); INSERT IGNORE INTO reason VALUES (x'ff')",
+  'a byte': "CREATE TABLE reason (v char(1) CHARACTER SET cp1250); INSERT INTO reason VALUES (x'81')",
+};
+/** MySQL does not store such a byte. */
+const REASONS_OF_MARIADB = {
+  'an ascii byte': "CREATE TABLE reason (v char(1) CHARACTER SET ascii); INSERT IGNORE INTO reason VALUES (x'ff')",
 };
 const HARMLESS = `CREATE TABLE harmless (price float, fixed float(10, 6), token char(9) CHARACTER SET ascii, asked enum('why?') DEFAULT 'why?',
     sold timestamp NULL, day date AS (DATE(sold)) STORED, third int AS (DAY(sold) / 3) STORED, month char(7) AS (CONCAT(YEAR(sold), '-', MONTH(sold))) STORED);
@@ -70,7 +85,7 @@ async function probesValues(fixture: Fixture, engine: Engine): Promise<void> {
   await source.ask(`${WITH_EMOJI} ${HARMLESS}`);
   const usual = await source.dump('backup');
   deepStrictEqual([succeeded(usual), isWrittenByUs(usual), noteOf(usual)], ['', false, undefined]);
-  for (const [reason, statements] of Object.entries(REASONS)) {
+  for (const [reason, statements] of Object.entries({ ...REASONS, ...(engine === MARIADB && REASONS_OF_MARIADB) })) {
     await source.ask(`DROP TABLE IF EXISTS reason; ${statements}`);
     const dump = await source.dump('backup');
     deepStrictEqual([reason, succeeded(dump), isWrittenByUs(dump), noteOf(dump)], [reason, '', true, undefined]);
@@ -167,7 +182,7 @@ const BEHAVIOURS = {
 };
 
 export const EXACT_VALUE_CASES: readonly Case[] = [
-  ...[MARIADB, MYSQL].flatMap((engine) =>
+  ...[MARIADB, MYSQL_WITH_GAWK].flatMap((engine) =>
     Object.entries(BEHAVIOURS).map(([behaviour, test]) => ({
       title: `${engine.title}: exact values: ${behaviour}`,
       engines: [engine],
