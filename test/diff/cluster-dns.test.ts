@@ -345,6 +345,11 @@ describe("the other objects that configure the cluster's DNS", () => {
       applied(operator({ servers: [{ name: 'corp' }] })),
       operator(CACHE, { annotations: kept() }),
     ],
+    [
+      '"cache.positiveTTL" from spec',
+      applied(operator({ cache: { positiveTTL: '10s' } })),
+      operator(CACHE, { annotations: kept() }),
+    ],
     ['"replicaCount" from spec.valuesContent', chartConfig('replicaCount: 3\n', LIVE), chartConfig('servers: []\n')],
     [
       '"corp.db" from data',
@@ -355,6 +360,13 @@ describe("the other objects that configure the cluster's DNS", () => {
     expect(hazardsOf([old], [next])).toEqual([
       expect.stringContaining(`diff-dns-key-removed: applying this manifest removes ${what} of the live object`),
     ]);
+  });
+
+  test('are no hazard if another field manager has applied a neighbouring field', () => {
+    const fieldsV1 = { 'f:spec': { 'f:servers': {}, 'f:cache': { '.': {}, 'f:positiveTTL': {} } } };
+    const managedFields = [{ manager: 'corp', operation: 'Apply', fieldsV1 }];
+    const live = operator({ servers: [], cache: { positiveTTL: '10s' } }, { ...LIVE, managedFields });
+    expect(hazardsOf([live], [operator(CACHE, { annotations: kept() })])).toEqual([]);
   });
 
   test("are no hazard if the user's own ConfigMap drops a key that it had", () => {

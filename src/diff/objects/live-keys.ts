@@ -1,7 +1,7 @@
 // What an apply does to the keys that only the live object has. The runs are in e2e/workload/gitops/dns-owners.
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import { isMergedByFlux } from '../../model/objects/hosts/cluster-dns-config';
-import { type Json, list, map } from '../../model/values/json';
+import { type Json, isMap, list, map } from '../../model/values/json';
 import { lastApplied } from '../engine/kept';
 
 /** `unknown` means that the live object was fetched without its managedFields. */
@@ -28,14 +28,22 @@ interface Writer {
   readonly isShared: boolean;
 }
 
+/** Lists the keys of a map, or of a manager's record of it. */
+type KeyReader = (value: Json) => Set<string>;
+
 /**
- * @param field the map whose keys are compared, such as `data`
+ * @param field the map whose keys are compared, such as `data`. The keys of a map that the manifest declares in it count
+ * one by one, as in `cache.positiveTTL`
  */
 export function liveKeys(live: Json, next: Json, field: string, appliedBy: AppliedBy | undefined): LiveKey[] {
-  const declared = new Set(Object.keys(map(next[field])));
-  const writers = [...serverSideWriters(live, field, appliedBy), ...clientSideWriters(live, next, field, appliedBy)];
+  const keysIn: KeyReader = (value) => new Set(keysBelow(value, next[field]));
+  const declared = keysIn(next[field]);
+  const writers = [
+    ...serverSideWriters(live, appliedBy, (fields) => keysIn(fields?.[`f:${field}`])),
+    ...clientSideWriters(live, next, appliedBy, (applied) => keysIn(applied[field])),
+  ];
   const hasManagers = list(live.metadata.managedFields).length > 0;
-  return Object.keys(map(live[field]))
+  return [...keysIn(live[field])]
     .filter((key) => !declared.has(key))
     .map((key): LiveKey => {
       const ofKey = writers.filter(({ keys }) => keys.has(key));
@@ -46,21 +54,31 @@ export function liveKeys(live: Json, next: Json, field: string, appliedBy: Appli
     });
 }
 
-function serverSideWriters(live: Json, field: string, appliedBy: AppliedBy | undefined): Writer[] {
+/** In managedFields, a key has the prefix `f:`, and `.` stands for the map itself. */
+function keysBelow(value: Json, declared: Json): string[] {
+  return Object.entries(map(value))
+    .filter(([name]) => name !== '.')
+    .flatMap(([name, inner]) => {
+      const key = name.replace(/^f:/, '');
+      return isMap(declared?.[key]) ? keysBelow(inner, declared[key]).map((each) => `${key}.${each}`) : key;
+    });
+}
+
+function serverSideWriters(live: Json, appliedBy: AppliedBy | undefined, keysIn: KeyReader): Writer[] {
   const shared = appliedBy === undefined ? Object.values(MANAGERS) : [MANAGERS[appliedBy]];
   // Helm 4 also takes over what Helm 3 has written with an update.
   return list(live.metadata.managedFields)
     .filter((entry) => entry?.operation === 'Apply' || entry?.manager === MANAGERS.helm)
     .map(({ manager, fieldsV1 }) => ({
-      keys: new Set(Object.keys(map(fieldsV1?.[`f:${field}`])).map((name) => name.replace(/^f:/, ''))),
+      keys: keysIn(fieldsV1),
       isShared: shared.includes(manager),
     }));
 }
 
 /** kubectl and Argo CD take over what a client-side apply has written, even if they apply server-side. */
-function clientSideWriters(live: Json, next: Json, field: string, appliedBy: AppliedBy | undefined): Writer[] {
+function clientSideWriters(live: Json, next: Json, appliedBy: AppliedBy | undefined, keysIn: KeyReader): Writer[] {
   const applied = lastApplied(live);
   if (applied === undefined) return [];
   const isLeftAlone = appliedBy === 'helm' || (appliedBy === 'flux' && isMergedByFlux(next));
-  return [{ keys: new Set(Object.keys(map(applied[field]))), isShared: !isLeftAlone }];
+  return [{ keys: keysIn(applied), isShared: !isLeftAlone }];
 }

@@ -63,11 +63,11 @@ export const OPERATOR: DnsObject = {
     apiVersion: 'operator.openshift.io/v1',
     kind: 'DNS',
     metadata: { name: 'default' },
-    spec: { servers: [{ name: 'corp', zones: ['corp.example'] }] },
+    spec: { servers: [{ name: 'corp', zones: ['corp.example'] }], cache: { positiveTTL: '10s' } },
   },
   options: '--platform openshift --for db.prod',
   props: ({ DnsPlatform }) => ({ platform: DnsPlatform.openShift() }),
-  hasTheirs: ({ spec }) => spec.servers?.[0].name === 'corp',
+  hasTheirs: ({ spec }) => spec.servers?.[0].name === 'corp' && spec.cache?.positiveTTL === '10s',
   hasOurs: ({ spec }) => spec.cache?.negativeTTL === '1s',
 };
 
