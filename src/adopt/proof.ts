@@ -5,7 +5,7 @@ import { compare } from '../diff/pipeline/compare';
 import { IGNORE_ANNOTATION, OUTLIVES_APP, REPLICAS_ANNOTATION } from '../model/identity/labels';
 import { SYNC_OPTIONS } from '../model/identity/sync-options';
 import { hasTwinPorts } from '../model/objects/network/twin-ports';
-import { keptByDefaultValue } from '../model/objects/storage/keep-annotations';
+import { keptByDefault } from '../model/objects/storage/keep-annotations';
 import { Json, formatPath, map } from '../model/values/json';
 import { withServerSideApplyIfNeeded } from '../workload/stages/server-side-apply';
 import { compact } from '../workload/values/compact';
@@ -32,12 +32,6 @@ export function becomesKept(rendered: Json, original: Json): boolean {
   if (original.kind !== 'Namespace' && original.kind !== 'PersistentVolumeClaim') return false;
   const [before, after] = [original, rendered].map(({ metadata }) => map(metadata.annotations));
   return Object.keys(OUTLIVES_APP).some((key) => before[key] !== after[key]);
-}
-
-function keptByDefault({ metadata, ...rest }: Json): Json {
-  const own = map(metadata.annotations);
-  const keeping = Object.keys(OUTLIVES_APP).map((key) => [key, keptByDefaultValue(key, own[key])]);
-  return { ...rest, metadata: { ...metadata, annotations: { ...own, ...Object.fromEntries(keeping) } } };
 }
 
 /**

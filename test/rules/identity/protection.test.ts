@@ -128,13 +128,13 @@ describe('protection-survives-prune', () => {
   });
 
   test.each(['the same', 'another'])(
-    'warns in a synth only if a JSON patch strips a Namespace in %s chart',
+    'warns in a synth only if a JSON patch overrules the annotations of a Namespace in %s chart',
     (which) => {
       const { app, chart, found } = declare();
       const namespace = new ApiObject(which === 'another' ? new Chart(app, 'other') : chart, 'Prod', NAMESPACE);
       app.synthYaml();
       expect(found('protection-survives-prune')).toEqual([]);
-      namespace.addJsonPatch(JsonPatch.add('/metadata/annotations', { team: 'shop' }));
+      namespace.addJsonPatch(JsonPatch.add('/metadata/annotations', { 'helm.sh/resource-policy': 'delete' }));
       app.synthYaml();
       expect(found('protection-survives-prune')).toMatchObject([{ severity: 'warning' }]);
     },

@@ -1,4 +1,4 @@
-import { ApiObject, App, Chart, Cron, Lazy, Size } from 'cdk8s';
+import { ApiObject, App, Chart, Cron, JsonPatch, Lazy, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { loadAll } from 'js-yaml';
 import {
@@ -103,6 +103,15 @@ describe('the Namespace of an app', () => {
     addNamespace(chart);
     declare(chart);
     expect(annotationsOf(app, 'Namespace')).toBeUndefined();
+  });
+
+  test.each([App, FastApp])('is kept in a %p if a JSON patch sets its other annotations', (AppClass) => {
+    const app = new AppClass();
+    const chart = chartIn(app);
+    const own = { 'linkerd.io/inject': 'enabled', [FLUX]: 'enabled' };
+    ApiObject.of(addNamespace(chart)).addJsonPatch(JsonPatch.add('/metadata/annotations', own));
+    withTemplate(chart);
+    expect(annotationsOf(app, 'Namespace')).toEqual({ ...KEPT, ...own });
   });
 
   test('is left as it is if its chart names another cluster', () => {

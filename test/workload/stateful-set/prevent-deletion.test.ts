@@ -129,7 +129,7 @@ describe('the annotations of preventDeletion', () => {
     ['east', 'east', OUTLIVING],
     ['east', undefined, OUTLIVING],
     ['east', 'west', undefined],
-    [undefined, 'west', undefined],
+    [undefined, 'west', OUTLIVING],
   ])(
     'of a workload for the cluster %p give a Namespace for the cluster %p the annotations %j',
     (own, other, expected) => {

@@ -7,7 +7,7 @@ import {
   withDefaultOptions,
   withSyncOptions,
 } from '../../identity/sync-options';
-import { text } from '../../values/json';
+import { type Json, map, text } from '../../values/json';
 
 const LISTS = new Set([SYNC_OPTIONS, COMPARE_OPTIONS]);
 
@@ -20,4 +20,11 @@ export function neverPrunedValue(key: string, own: unknown): string {
 export function keptByDefaultValue(key: string, own: unknown): string {
   if (!LISTS.has(key)) return text(own) ?? OUTLIVES_APP[key];
   return withDefaultOptions(text(own) ?? '', syncOptionsIn(OUTLIVES_APP[key]));
+}
+
+/** A manifest with every annotation that keeps it, except where it states another value. */
+export function keptByDefault(manifest: Json): Json {
+  const own = map(manifest.metadata?.annotations);
+  const keeping = Object.keys(OUTLIVES_APP).map((key) => [key, keptByDefaultValue(key, own[key])]);
+  return { ...manifest, metadata: { ...manifest.metadata, annotations: { ...own, ...Object.fromEntries(keeping) } } };
 }
