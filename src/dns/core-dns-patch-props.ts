@@ -23,9 +23,12 @@ export interface CoreDnsPatchProps {
    *
    * With `false`, the chart stays empty. Call `writeFiles()`, which writes a patch and a Kustomize component for the owner.
    *
-   * With `true`, the chart holds the whole object, even after you have fetched the patched Corefile again. Applying it can
-   * remove what others have written, and `kubectl delete -f` deletes it. Before you change `true` to `false`, follow
-   * "Give up the ownership" in the reference of the CoreDNS patch, or a prune can delete the object.
+   * With `true`, the chart holds the whole object. Applying it can remove what others have written, and
+   * `kubectl delete -f` deletes it. It stays in the chart after you have fetched the patched Corefile again, unless that
+   * has lost its annotations and could be the platform's default.
+   *
+   * Before you change `true` to `false`, follow "Give up the ownership" in the reference of the CoreDNS patch, or a prune
+   * can delete the object.
    *
    * @default - none. You can omit it only if no object has to change, as on EKS or with a Corefile that needs no change
    */

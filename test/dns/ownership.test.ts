@@ -75,9 +75,15 @@ describe('a CoreDnsPatch without ownsConfiguration', () => {
         "With false, the chart stays empty, and writeFiles('dns') writes a patch for the owner. " +
         'With true, the chart holds the whole object, so applying it can remove what others have written, and kubectl delete deletes it; ' +
         'write true only if your manifests hold this object today and nobody else writes to it; ' +
-        "otherwise write false and call writeFiles('dns'), but if your manifests hold it today, first keep it from being pruned " +
+        "otherwise write false and call writeFiles('dns'), but if your manifests hold such an object today, first keep it from being pruned " +
         'as described in node_modules/cdk8s-stateful/docs/reference/coredns.md#give-up-the-ownership',
     ]);
+  });
+
+  test('names every object that true would render, even one that needs no change', () => {
+    const [error] = declare({ ...patched(KUBEADM), platform: DnsPlatform.kubeadm(BEHIND_CACHE) }).patch.node.validate();
+    expect(error).toContain('by the ConfigMap kube-system/coredns and the ConfigMap kube-system/node-local-dns, which');
+    expect(error).toContain('write true only if your manifests hold both objects today');
   });
 
   test('fails in the same way if JavaScript passes a string', () => {
@@ -187,6 +193,10 @@ describe('a CoreDnsPatch that does not own the configuration', () => {
     const { chart, patch } = declare(props, false);
     expect(patch[property]).toEqual(expect.any(String));
     expect(synth(chart).names).toEqual([]);
+  });
+
+  test('does not blame the prop on a platform that takes no manifest', () => {
+    expect(() => synth(declare(EKS, false).chart)).toThrow('that the EKS add-on does not accept as a manifest');
   });
 
   test('needs no files if nothing has to change', () => {

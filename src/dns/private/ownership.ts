@@ -11,27 +11,29 @@ import type { KubernetesObject } from '../advice/delivery/rendered';
 
 /** Asks for `ownsConfiguration` if there is an object to own. An app with nothing to change need not state it. */
 export function unknownOwnerRefusals(patch: IConstruct, situation: Situation, advice: Advice): AdviceRefusal[] {
-  const objects = Object.values(wholeObjects(atStake(patch, situation, advice))).filter(Boolean);
-  if (objects.length === 0) return [];
+  const patched = withEarlierPatches(situation, advice);
+  if (objectsOf(atStake(patch, situation, advice, patched)).length === 0) return [];
+  // With true, the chart would also get an object that has left it since it was patched.
+  const objects = objectsOf(patched);
+  const [them, it] = objects.length === 1 ? ['this object', 'it'] : ['both objects', 'them'];
   const writeFiles = `writeFiles('${suggestedFolder(patch)}')`;
   return [
     {
       code: 'owner-unknown',
       where: 'ownsConfiguration',
       message:
-        `the cluster's DNS is configured by ${objects.map(titleOf).join(' and ')}, which others may write to, and you have not stated whether this app owns it. ` +
+        `the cluster's DNS is configured by ${objects.map(titleOf).join(' and ')}, which others may write to, and you have not stated whether this app owns ${it}. ` +
         `With false, the chart stays empty, and ${writeFiles} writes a patch for the owner. ` +
         'With true, the chart holds the whole object, so applying it can remove what others have written, and kubectl delete deletes it',
       fix:
-        'write true only if your manifests hold this object today and nobody else writes to it; ' +
-        `otherwise write false and call ${writeFiles}, but if your manifests hold it today, first keep it from being pruned as described in ${HAND_OVER_STEPS}`,
+        `write true only if your manifests hold ${them} today and nobody else writes to ${it}; ` +
+        `otherwise write false and call ${writeFiles}, but if your manifests hold such an object today, first keep it from being pruned as described in ${HAND_OVER_STEPS}`,
     },
   ];
 }
 
 /** The change, and the earlier patches that are lost if their objects silently leave the manifests. */
-function atStake(patch: IConstruct, situation: Situation, advice: Advice): Advice {
-  const patched = withEarlierPatches(situation, advice);
+function atStake(patch: IConstruct, situation: Situation, advice: Advice, patched: Advice): Advice {
   // Helm deletes an object that leaves its release if the annotation is missing in the cluster.
   const isInRelease = (edit?: ConfigMapEdit): boolean => writesHelmChart(patch) && !isKeptOutsideHelm(edit);
   const mainIsAtStake =
@@ -41,6 +43,10 @@ function atStake(patch: IConstruct, situation: Situation, advice: Advice): Advic
     edit: mainIsAtStake ? patched.edit : advice.edit,
     nodeLocalEdit: isInRelease(patched.nodeLocalEdit) ? patched.nodeLocalEdit : advice.nodeLocalEdit,
   };
+}
+
+function objectsOf(advice: Advice): KubernetesObject[] {
+  return Object.values(wholeObjects(advice)).filter(Boolean);
 }
 
 function isKeptOutsideHelm(edit: ConfigMapEdit | undefined): boolean {

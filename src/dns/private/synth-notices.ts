@@ -34,10 +34,10 @@ export function undeliveredErrors(
   const missing = partsOutsideChart(advice, isOwner).filter((part) => !taken.has(part));
   if (missing.length === 0) return [];
   const format = defaultFormat(advice);
-  const problem =
-    isOwner === false
-      ? "the cluster's DNS needs a change, and with ownsConfiguration: false it is not in your manifests, so this patch has no effect"
-      : `the cluster's DNS needs a change that ${advice.platform.title} does not accept as a manifest, so this patch has no effect`;
+  const objects = dnsDelivery().wholeObjects(advice);
+  const problem = missing.some((part) => objects[part])
+    ? "the cluster's DNS needs a change, and with ownsConfiguration: false it is not in your manifests, so this patch has no effect"
+    : `the cluster's DNS needs a change that ${advice.platform.title} does not accept as a manifest, so this patch has no effect`;
   const isInProperty = format === 'kops' || !missing.includes('front');
   const orProperty = isInProperty
     ? `, or pass its property ${PROPERTIES[format]} to the tool that manages the cluster`

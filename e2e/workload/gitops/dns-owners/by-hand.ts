@@ -28,6 +28,7 @@ const APPLIES: Readonly<Record<string, string>> = {
   'Helm 3': 'helm3 -n default upgrade --install $RELEASE team --take-ownership',
   'Helm 4': 'helm4 -n default upgrade --install $RELEASE team --take-ownership --force-conflicts',
 };
+const FORCING = / --(force-conflicts|take-ownership)/g;
 const PRUNES: Readonly<Record<string, (name: string) => string>> = {
   label: (name) =>
     `kubectl apply -f dist --prune -l app=${name} --prune-allowlist=core/v1/ConfigMap --prune-allowlist=operator.openshift.io/v1/DNS --prune-allowlist=helm.cattle.io/v1/HelmChartConfig`,
@@ -40,7 +41,7 @@ let cases = 0;
 async function teamShell(
   plane: ControlPlane,
   object: DnsObject,
-): Promise<{ shell: Shell; apply: (how: string) => Promise<void> }> {
+): Promise<{ shell: Shell; apply: (how: string, isForced?: boolean) => Promise<void> }> {
   await removeFromCluster(plane, object);
   const release = `team-${++cases}`;
   const shell = new Shell(plane, plane.folder.file('teams', release));
@@ -48,7 +49,9 @@ async function teamShell(
   mkdirSync(join(shell.folder, 'team/templates'), { recursive: true });
   writeFileSync(join(shell.folder, 'team/Chart.yaml'), 'apiVersion: v2\nname: team\nversion: 1.0.0\n');
   writeFileSync(join(shell.folder, 'team/templates/dns.yaml'), JSON.stringify(object.theirs));
-  return { shell, apply: (how) => shell.succeed(`RELEASE=${release}; ${APPLIES[how]}`) };
+  const apply = (how: string, isForced = false): Promise<void> =>
+    shell.succeed(`RELEASE=${release}; ${isForced ? APPLIES[how] : APPLIES[how].replace(FORCING, '')}`);
+  return { shell, apply };
 }
 
 async function contentOf({ client }: ControlPlane, object: DnsObject): Promise<{ theirs: boolean; ours: boolean }> {
@@ -64,7 +67,12 @@ async function patchesBeside(plane: ControlPlane, object: DnsObject, how: string
   const works = exists ? object !== CHART_CONFIG : object === CUSTOM || object === CHART_CONFIG;
   deepStrictEqual(code === 0, works);
   if (exists || works) deepStrictEqual(await contentOf(plane, object), { theirs: exists, ours: works });
-  await apply(how);
+  // The printed steps warn of both failures.
+  const conflicts = exists && object === COREDNS && (how === 'server-side apply' || how === 'Helm 4');
+  const isOfOthers = !exists && works && how.startsWith('Helm');
+  const needsForce = conflicts || isOfOthers || (!exists && object === CHART_CONFIG && how === 'server-side apply');
+  if (needsForce) await rejects(apply(how, false), /conflict|invalid ownership metadata/);
+  await apply(how, needsForce);
   // The Corefile and the values are single fields, which the team's apply sets again.
   const staysPatched = works && (object === CUSTOM || object === OPERATOR);
   deepStrictEqual(await contentOf(plane, object), { theirs: true, ours: staysPatched });
@@ -92,7 +100,8 @@ async function refusesChangedCorefile(plane: ControlPlane): Promise<void> {
 /** Runs the command of the guide that follows this comment. */
 function rollBack(shell: Shell, comment: string): Promise<void> {
   const lines = pageBlock('../guides/cluster-dns.md', 'roll-back').split('\n');
-  return shell.succeed(`set -o pipefail; ${lines[lines.indexOf(`# ${comment}`) + 1]}`);
+  const editor = `export KUBE_EDITOR="sed -i -E '/^ *disable (success|denial) /d'"`;
+  return shell.succeed(`set -o pipefail; ${editor}; ${lines[lines.indexOf(`# ${comment}`) + 1]}`);
 }
 
 async function rollsBack(plane: ControlPlane, object: DnsObject, comment: string): Promise<void> {
@@ -101,7 +110,11 @@ async function rollsBack(plane: ControlPlane, object: DnsObject, comment: string
   await shell.succeed(`kubectl -n kube-system get ${object.name} -o yaml > coredns.yaml`);
   await patchByHand(shell, object.options, INPUTS);
   if (comment === 'A deleted ConfigMap') await removeFromCluster(plane, object);
+  const isEdited = object === COREDNS && comment !== 'A deleted ConfigMap';
+  const corefile = async (): Promise<string> => (await plane.client.get(object.path)).data.Corefile;
+  if (isEdited) await plane.client.patch(object.path, { data: { Corefile: `# of a colleague\n${await corefile()}` } });
   await rollBack(shell, comment);
+  if (isEdited) match(await corefile(), /^# of a colleague\n/);
   deepStrictEqual(await contentOf(plane, object), { theirs: true, ours: false });
 }
 
@@ -164,7 +177,7 @@ export async function runByHand(context: TestContext, version: KubernetesVersion
     for (const object of DNS_OBJECTS) await runInTurn(object);
     await context.test('the printed command refuses a Corefile that has changed', () => refusesChangedCorefile(plane));
     for (const [object, comment] of [
-      [COREDNS, 'The Corefile of coredns'],
+      [COREDNS, 'The Corefile: delete the lines that the patch has added'],
       [COREDNS, 'A deleted ConfigMap'],
       [CUSTOM, 'The default key of coredns-custom'],
       [OPERATOR, 'OpenShift'],

@@ -22,7 +22,7 @@ export function corednsCustomPatch({ key, text }: CustomKey, namespace: string):
     text: mergePatchText({ data: { [key]: text } }),
     how: (path) => [
       `${createIfMissing} && ${kubectl} patch configmap ${NAME} ${MERGE_OPTIONS} ${path}`,
-      `this creates the ConfigMap if it is missing, and sets only the key ${key}`,
+      `this creates the ConfigMap if it is missing, and sets only the key ${key}; a Helm chart that brings the ConfigMap later needs --take-ownership`,
     ],
   };
 }

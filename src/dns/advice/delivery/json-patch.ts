@@ -23,7 +23,7 @@ export function jsonPatch(edit: ConfigMapEdit): Rendered {
     how: (path) => [
       `kubectl -n ${edit.namespace} patch configmap ${edit.name} --type json --patch-file ${path}`,
       'the patch fails without changing anything if the Corefile in the cluster has changed since you fetched it: in that case, fetch it and render again',
-      'if a repository or a Helm chart holds this ConfigMap, its next deployment undoes the patch, so make the change there',
+      'if a repository or a Helm chart holds this ConfigMap, its next deployment undoes the patch or fails with a conflict, so make the change there',
     ],
   };
 }
