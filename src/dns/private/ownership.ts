@@ -1,6 +1,5 @@
 // No default is safe: rendering the object can remove what others have written, and dropping it lets a prune delete it.
 import type { IConstruct } from 'constructs';
-import { suggestedFolder } from './written-files';
 import { hasKeepPolicy } from '../../model/objects/helm-policy';
 import { HAND_OVER_STEPS } from '../../model/objects/hosts/cluster-dns-config';
 import { writesHelmChart } from '../../workload/stages/helm-chart';
@@ -9,14 +8,23 @@ import { isPatchedInValues, withEarlierPatches } from '../advice/complete';
 import { wholeObjects } from '../advice/deliver';
 import type { KubernetesObject } from '../advice/delivery/rendered';
 
-/** Asks for `ownsConfiguration` if there is an object to own. An app with nothing to change need not state it. */
-export function unknownOwnerRefusals(patch: IConstruct, situation: Situation, advice: Advice): AdviceRefusal[] {
+/**
+ * Asks for `ownsConfiguration` if there is an object to own. An app with nothing to change need not state it.
+ *
+ * @param folder the directory to suggest for `writeFiles()`
+ */
+export function unknownOwnerRefusals(
+  patch: IConstruct,
+  situation: Situation,
+  advice: Advice,
+  folder: string,
+): AdviceRefusal[] {
   const patched = withEarlierPatches(situation, advice);
   if (objectsOf(atStake(patch, situation, advice, patched)).length === 0) return [];
   // With true, the chart would also get an object that has left it since it was patched.
   const objects = objectsOf(patched);
   const [them, it] = objects.length === 1 ? ['this object', 'it'] : ['both objects', 'them'];
-  const writeFiles = `writeFiles('${suggestedFolder(patch)}')`;
+  const writeFiles = `writeFiles('${folder}')`;
   return [
     {
       code: 'owner-unknown',
