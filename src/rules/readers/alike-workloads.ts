@@ -6,6 +6,7 @@ import { isDeclared } from '../../model/objects/declared';
 import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { keepsData } from '../../model/objects/storage/keeps-data';
 import { type Workload, podTemplateOf } from '../../model/objects/workloads';
+import { isScriptOption } from '../../model/values/command-line';
 import { type Json, list, map, text } from '../../model/values/json';
 
 /** Whether the first containers of both have the same image, as when a Job uses the tools of a server. */
@@ -42,6 +43,6 @@ function repositoryOf(container: Json): string {
 /** The program and its subcommand, or a whole script. Two ways to run one server often differ in their options. */
 function programOf(container: Json): string {
   const words = [...list(container?.command), ...list(container?.args)].map(String);
-  const firstOption = words.findIndex((word) => word.startsWith('-') && !/^-[a-z]*c$/.test(word));
+  const firstOption = words.findIndex((word) => word.startsWith('-') && !isScriptOption(word));
   return JSON.stringify(firstOption < 0 ? words : words.slice(0, firstOption));
 }
