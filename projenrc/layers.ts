@@ -153,6 +153,17 @@ export function enforceLayers(eslint: javascript.Eslint, plusPackage: string): v
   }));
   eslint.addRules({ 'import/no-restricted-paths': ['error', { zones: [...zones, ...FORBIDDEN_IMPORTS] }] });
   enforcePurity(eslint, plusPackage);
+  enforcePodPlaces(eslint);
+}
+
+/** Code that spells out the pod template of a CronJob has its own list of workloads, and such lists drift apart. */
+function enforcePodPlaces(eslint: javascript.Eslint): void {
+  const selector = 'Identifier[name="jobTemplate"], Literal[value=/jobTemplate/]';
+  const message = 'Ask model/objects/pod-places.ts where the pods of a workload are.';
+  eslint.addOverride({
+    files: ['src/rules/**/*.ts', 'src/diff/**/*.ts'],
+    rules: { 'no-restricted-syntax': ['error', { selector, message }] },
+  });
 }
 
 /** Pure code gives the same bytes for the same input, so it uses no constructs, files, clock or randomness. */

@@ -1,24 +1,18 @@
 // Pairs the parts of two objects as an apply does, which is by name.
+import { podSpecPathOf } from '../../model/objects/pod-places';
 import { type FieldPath, type Json, isMap, list, valueAt } from '../../model/values/json';
 import type { Difference } from '../engine/differences';
 import { type Pair, groupOf } from '../engine/pairs';
 
-const IN_TEMPLATE = ['spec', 'template', 'spec'];
-
-/** Where the pod spec is, for the kinds in which it may change. */
-const POD_SPECS: ReadonlyMap<string, FieldPath> = new Map([
-  ['apps/StatefulSet', IN_TEMPLATE],
-  ['apps/Deployment', IN_TEMPLATE],
-  ['apps/DaemonSet', IN_TEMPLATE],
-  ['batch/CronJob', ['spec', 'jobTemplate', ...IN_TEMPLATE]],
-]);
+/** The kinds whose pod spec may change. */
+const UPDATABLE = new Set(['apps/StatefulSet', 'apps/Deployment', 'apps/DaemonSet', 'batch/CronJob']);
 
 /** A part of the new object, with the same part of the old one. `from` is undefined if the part is new. */
 export type Part = Difference;
 
 export function podSpecsOf(pair: Pair): Part[] {
-  const path = POD_SPECS.get(`${groupOf(pair.next)}/${pair.next.kind}`);
-  return path === undefined ? [] : partsAt(pair, path);
+  const { kind } = pair.next;
+  return UPDATABLE.has(`${groupOf(pair.next)}/${kind}`) ? partsAt(pair, podSpecPathOf(kind)) : [];
 }
 
 export function serviceSpecsOf(pair: Pair): Part[] {

@@ -9,6 +9,7 @@ import { COPYING_PAGE } from '../../facts/copying';
 import { DATABASES_COMPONENT } from '../../model/identity/added-databases';
 import { APP_COMPONENT, BIND_BACKUP_COMPONENT } from '../../model/identity/labels';
 import { namespaceOf } from '../../model/objects/object-set';
+import { JOB_TEMPLATE, jobTemplateIn, podTemplateIn } from '../../model/objects/pod-places';
 import { append } from '../../model/values/collections';
 import { type Json, map } from '../../model/values/json';
 import { changedPaths, listed } from '../review/concern';
@@ -152,17 +153,18 @@ function whatChanges(
   const fields = [
     ...changedPaths(from, to, MOST_FIELDS),
     ...metadata(next.kind, (stored) => stored.metadata),
-    ...metadata('Job', (stored) => stored.spec?.jobTemplate?.metadata),
-    ...metadata('Pod', ({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template?.metadata, true),
+    ...metadata('Job', (stored) => jobTemplateIn(stored).metadata),
+    ...metadata('Pod', (stored) => (stored.kind === 'Pod' ? undefined : podTemplateIn(stored).metadata), true),
   ];
   return [...new Set(fields)];
 }
 
 /** An object without its own metadata and that of its templates, and if asked without its pod spec. */
 function withoutMetadata(stored: Json, withoutPod: boolean): Json {
-  const { template, jobTemplate } = map(stored.spec);
+  const { template } = map(stored.spec);
+  const job = jobTemplateIn(stored);
   let spec = stored.spec;
-  if (jobTemplate?.spec) spec = { ...spec, jobTemplate: withoutMetadata(jobTemplate, withoutPod) };
+  if (job.spec) spec = { ...spec, [JOB_TEMPLATE[1]]: withoutMetadata(job, withoutPod) };
   else if (template?.spec?.containers) spec = { ...spec, template: withoutPod ? {} : { spec: template.spec } };
   return { ...stored, metadata: undefined, spec };
 }

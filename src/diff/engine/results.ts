@@ -18,12 +18,12 @@ import { errorsIn } from './serious-findings';
 import { asWarningIfUnapplied } from './unapplied-changes';
 import { commandToConfirm, identityOfRejected, whyNotAcceptable } from './undone-rejections';
 import { namespaceOf } from '../../model/objects/object-set';
+import { podSpecIn } from '../../model/objects/pod-places';
 import { append } from '../../model/values/collections';
 import { type FieldPath, type Json, formatPath, isSame } from '../../model/values/json';
 import { RULES } from '../../rules/engine';
 import { containersIn } from '../review/class-server';
 import { type Concern, listed } from '../review/concern';
-import { podSpecIn } from '../review/users';
 
 /** Collects what the steps of a comparison find. */
 export class Results {

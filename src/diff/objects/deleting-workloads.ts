@@ -1,3 +1,4 @@
+import { podSpecIn, podSpecPathOf } from '../../model/objects/pod-places';
 import { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
 import { type DataFolder, dataFoldersOf, deletedData, mayDelete } from '../data/deleted-data';
@@ -7,14 +8,10 @@ import type { ChangePlace } from '../engine/edit';
 import type { Renderings } from '../engine/renderings';
 import type { Results } from '../engine/results';
 import type { Sets } from '../engine/sets';
-import { RUNS_PODS, Users, podSpecIn } from '../review/users';
+import { RUNS_PODS, Users } from '../review/users';
 
 /** The path of the pod spec in the StatefulSet that stands in for another workload. */
-const POD_PATH = ['spec', 'template', 'spec'];
-const POD_PATHS: Readonly<Record<string, readonly string[]>> = {
-  Pod: ['spec'],
-  CronJob: ['spec', 'jobTemplate', ...POD_PATH],
-};
+const POD_PATH = podSpecPathOf('StatefulSet');
 
 /** Reports Jobs and other workloads that mount a PVC of a StatefulSet, and have a new command that deletes its data. */
 export function reportDeletingWorkloads(renderings: Renderings, results: Results): void {
@@ -64,7 +61,7 @@ function viewOf(workload: Json, rendering: Sets): SetView {
 function inWorkload(hazard: FieldChange, standIn: Json, workload: Json): FieldChange {
   const moved = (place: ChangePlace): ChangePlace =>
     place.object === standIn
-      ? { object: workload, path: [...(POD_PATHS[workload.kind] ?? POD_PATH), ...place.path.slice(POD_PATH.length)] }
+      ? { object: workload, path: [...podSpecPathOf(workload.kind), ...place.path.slice(POD_PATH.length)] }
       : place;
   const { path } = moved({ object: standIn, path: hazard.path });
   return {

@@ -1,4 +1,5 @@
 import { namespaceOf } from '../../model/objects/object-set';
+import { podSpecIn } from '../../model/objects/pod-places';
 import { append } from '../../model/values/collections';
 import { type Json, list, map } from '../../model/values/json';
 import { filledIn } from '../engine/filled-in';
@@ -8,7 +9,7 @@ import type { Renderings } from '../engine/renderings';
 import type { Sets } from '../engine/sets';
 import { isRestoreReceipt } from '../neighbour-changes';
 import { containersIn } from '../review/class-server';
-import { RUNS_PODS, podSpecIn } from '../review/users';
+import { RUNS_PODS } from '../review/users';
 
 /** Computes a string that stays the same when a PVC is renamed; undefined if this method does not apply. */
 type Fingerprint = (claim: Json) => string | undefined;

@@ -8,6 +8,7 @@ import {
   restoreName,
 } from '../../model/identity/backups';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
+import { podSpecIn } from '../../model/objects/pod-places';
 import type { SetView } from '../../model/objects/set-view';
 import { type FieldPath, type Json, list, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
@@ -101,7 +102,8 @@ function backupCronJobOf({ all, namespace, name }: SetView): Json | undefined {
 }
 
 function backupPodOf(set: SetView): Json | undefined {
-  return backupCronJobOf(set)?.spec?.jobTemplate?.spec?.template?.spec;
+  const cronJob = backupCronJobOf(set);
+  return cronJob && podSpecIn(cronJob);
 }
 
 function isSuspended(set: SetView): boolean {

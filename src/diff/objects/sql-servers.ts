@@ -1,5 +1,6 @@
 import { type Grant, databasesName, parseGrant } from '../../model/identity/added-databases';
 import { CLASS_ANNOTATION } from '../../model/identity/labels';
+import { podSpecIn } from '../../model/objects/pod-places';
 import type { SetView } from '../../model/objects/set-view';
 import { list, map, text } from '../../model/values/json';
 import { abridged } from '../../model/values/up-to-three';
@@ -81,7 +82,7 @@ function rightsOf({ user, options }: Grant): string[] {
 /** The databases and users declared with `addDatabase()`, read from the arguments of their CronJob. */
 function grantsOf({ all, namespace, name }: SetView): Grant[] {
   const cronJob = all.find('CronJob', namespace, databasesName(name));
-  const [container] = list(cronJob?.spec?.jobTemplate?.spec?.template?.spec?.containers);
+  const [container] = list(podSpecIn(cronJob).containers);
   return list(container?.args).flatMap((argument) => parseGrant(text(argument) ?? '') ?? []);
 }
 

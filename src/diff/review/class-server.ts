@@ -1,6 +1,6 @@
-import { podSpecIn } from './users';
 import { backupsName, isMountedInTrial } from '../../model/identity/backups';
 import { APP_COMPONENT, APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
+import { podSpecIn, podSpecPathOf, podTemplateIn } from '../../model/objects/pod-places';
 import type { SetView } from '../../model/objects/set-view';
 import type { ShippedScripts } from '../../model/secrets/searched-parts';
 import { append } from '../../model/values/collections';
@@ -115,7 +115,7 @@ function bucketUseIn(cronJob: Json): BucketUse | undefined {
       const env = list(container?.env).map(map);
       const index = env.findIndex(({ name }) => name === 'BUCKET');
       if (index < 0) continue;
-      const path = ['spec', 'jobTemplate', 'spec', 'template', 'spec', group, i, 'env', index, 'value'];
+      const path = [...podSpecPathOf('CronJob'), group, i, 'env', index, 'value'];
       const variables = new Map(env.map(({ name, value, valueFrom }) => [name, valueFrom ?? value ?? '']));
       return { place: { object: cronJob, path }, variables };
     }
@@ -155,6 +155,6 @@ export function classServersIn(renderings: Renderings): ClassServer[] {
   });
 }
 
-function podLabelsIn({ spec }: Json): Json {
-  return map((spec?.jobTemplate?.spec ?? spec)?.template?.metadata?.labels);
+function podLabelsIn(object: Json): Json {
+  return map(podTemplateIn(object).metadata?.labels);
 }

@@ -1,9 +1,9 @@
 import { type ClassServer, containersIn } from './class-server';
 import { type Concern, describeChange } from './concern';
 import { repositoryOf } from './image';
-import { podSpecIn } from './users';
 import { BUSYBOX, RCLONE } from '../../facts/catalogs/helper-images';
 import { OVERDUE_ENV } from '../../model/identity/backups';
+import { podSpecIn, podSpecPathOf } from '../../model/objects/pod-places';
 import { EPHEMERAL_STORAGE } from '../../model/objects/storage/ephemeral-storage';
 import { type FieldPath, type Json, list, map } from '../../model/values/json';
 import { changedKeys, isSame } from '../engine/differences';
@@ -253,8 +253,7 @@ class HelperComparison implements HelperReview {
     // A field that only the live object has may be a default that the cluster added, so it does not count as removed.
     if (this.live && to === undefined && variable === undefined && risk !== RISKS.removed) return;
     const { next } = this.helper;
-    const podPath = next.kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec'] : ['spec'];
-    const place = { object: next, path: [...podPath, 'template', 'spec', ...path] };
+    const place = { object: next, path: [...podSpecPathOf(next.kind), ...path] };
     const what = variable === undefined ? describeChange(from, to) : 'changes';
     this.concerns.push({
       topic: risk === RISKS.foreign ? 'command' : 'settings',

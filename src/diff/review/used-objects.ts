@@ -12,8 +12,9 @@ import {
 import { harmless } from './harmless';
 import { reviewMetadata } from './metadata';
 import type { SelectedLabels } from './selected-labels';
-import { AUTOSCALER, RUNS_PODS, TRAFFIC_POLICY, podSpecIn } from './users';
+import { AUTOSCALER, RUNS_PODS, TRAFFIC_POLICY } from './users';
 import { CREDENTIAL_RISK } from './variables';
+import { podSpecIn } from '../../model/objects/pod-places';
 import { type Json, list, map } from '../../model/values/json';
 import type { Topic } from '../engine/change';
 import { isSame } from '../engine/differences';

@@ -2,6 +2,7 @@ import { CONTROLLER_LABELS, POD_NAME_LABEL } from '../../model/identity/labels';
 import { splitOrdinal } from '../../model/identity/names';
 import { CLUSTER_SCOPED, namespaceOf } from '../../model/objects/object-set';
 import { accountOf } from '../../model/objects/permissions';
+import { podSpecIn } from '../../model/objects/pod-places';
 import { referencesOf as requiredObjectsOf } from '../../model/objects/references';
 import type { SetView } from '../../model/objects/set-view';
 import { append } from '../../model/values/collections';
@@ -105,10 +106,6 @@ export class Users {
     }
     return this.byReference.get(keyOf(kind, namespace, name)) ?? [];
   }
-}
-
-export function podSpecIn({ kind, spec }: Json): Json {
-  return map(kind === 'Pod' ? spec : (spec?.jobTemplate?.spec ?? spec)?.template?.spec);
 }
 
 function keyOf(kind: string, namespace: string, name: string): string {

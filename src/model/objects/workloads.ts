@@ -1,8 +1,9 @@
 import type { ObjectSet } from './object-set';
+import { WORKLOAD_KINDS, podTemplatePathOf } from './pod-places';
 import { selectsSomePod } from './selected-pods';
 import { LabelIndex } from './selector-index';
 import { SetView } from './set-view';
-import { type FieldPath, type Json, list, map, valueAt } from '../values/json';
+import { type Json, list, map } from '../values/json';
 import { selects } from '../values/selector';
 
 /** A Pod, or an object with a pod template. */
@@ -19,17 +20,6 @@ export interface Workload {
   readonly bare: boolean;
 }
 
-const TEMPLATE = ['spec', 'template'];
-/** The path of the pod template in each kind other than StatefulSet. For a Pod, it is the object itself. */
-const TEMPLATES: Readonly<Record<string, FieldPath>> = {
-  Deployment: TEMPLATE,
-  DaemonSet: TEMPLATE,
-  ReplicaSet: TEMPLATE,
-  ReplicationController: TEMPLATE,
-  Job: TEMPLATE,
-  CronJob: ['spec', 'jobTemplate', ...TEMPLATE],
-  Pod: [],
-};
 const ANYWHERE = '*';
 const indices = new WeakMap<ObjectSet, Workloads>();
 
@@ -93,20 +83,14 @@ function* everyWorkload(all: ObjectSet): Iterable<Workload> {
 
 /** Views of the workloads other than StatefulSets. Only their pod template fields are meaningful. */
 export function otherPodTemplates(all: ObjectSet): SetView[] {
-  return Object.entries(TEMPLATES).flatMap(([kind, path]) =>
-    all.ofKind(kind).map((object) => new SetView(object, all, path)),
+  return WORKLOAD_KINDS.filter((kind) => kind !== 'StatefulSet').flatMap((kind) =>
+    all.ofKind(kind).map((object) => new SetView(object, all, podTemplatePathOf(kind))),
   );
 }
 
 /** A view of any workload. Only its pod template fields are meaningful. */
 export function podTemplateOf({ object, set }: Workload, all: ObjectSet): SetView {
-  return set ?? new SetView(object, all, TEMPLATES[object.kind]);
-}
-
-/** The pod spec of a workload, which is empty if it has none. Undefined for other kinds. */
-export function podSpecOf(object: Json): Json | undefined {
-  if (!Object.hasOwn(TEMPLATES, object?.kind) && object?.kind !== 'StatefulSet') return undefined;
-  return map(valueAt(object, [...(TEMPLATES[object.kind] ?? TEMPLATE), 'spec']));
+  return set ?? new SetView(object, all, podTemplatePathOf(object.kind));
 }
 
 interface CleanSelector {

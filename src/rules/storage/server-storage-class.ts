@@ -2,6 +2,7 @@ import { APP_PART_OF, CLASS_ANNOTATION } from '../../model/identity/labels';
 import { classOfClaim } from '../../model/objects/completion/volume-binding';
 import { helpersOf } from '../../model/objects/network/helper-connections';
 import { oncePerInput } from '../../model/objects/per-container';
+import { podSpecPathOf } from '../../model/objects/pod-places';
 import type { SetView } from '../../model/objects/set-view';
 import { MARK_DEFAULT_CLASS, storageClassOf } from '../../model/objects/storage/storage-class';
 import { type FieldPath, type Json, isMap, isSet, list, map, shown, text } from '../../model/values/json';
@@ -81,11 +82,10 @@ function templatesOf({ claims, object }: SetView): ServerVolume[] {
 /** The volumes of a helper pod that belong to its server. The PVC of `fromClaim()` may be that of another one. */
 function volumesOf(pods: SetView, server: SetView): ServerVolume[] {
   const { all, namespace, object } = pods;
-  const podPath = object.kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec', 'template'] : ['spec', 'template'];
   return list(pods.pod.volumes).flatMap((volume, index): ServerVolume[] => {
     const template = map(map(volume).ephemeral).volumeClaimTemplate;
     if (template) {
-      const path = [...podPath, 'spec', 'volumes', index, 'ephemeral', 'volumeClaimTemplate'];
+      const path = [...podSpecPathOf(object.kind), 'volumes', index, 'ephemeral', 'volumeClaimTemplate'];
       return [{ claim: template, title: `the scratch PVC of ${object.kind} ${shown(pods.name)}`, object, path }];
     }
     const name = text(map(map(volume).persistentVolumeClaim).claimName);

@@ -5,6 +5,7 @@ import { apiObjectsBelow } from './declared-objects';
 import { isBelow } from './in-tree';
 import type { DeclarationProblem } from './problem';
 import { ObjectSet } from '../../model/objects/object-set';
+import { podTemplateIn } from '../../model/objects/pod-places';
 import { referencesOf } from '../../model/objects/references';
 import { SetView } from '../../model/objects/set-view';
 import { governingServiceExists } from '../../rules/identity/governing-service-exists';
@@ -44,8 +45,7 @@ export function removedSourceProblems(
 ): DeclarationProblem[] {
   const removed = objects.filter((object) => !isBelow(object, owner));
   if (removed.length === 0) return [];
-  const specs = apiObjectsBelow(owner).map((object) => app.rendered.manifestOf(object)?.spec);
-  const templates = specs.flatMap((spec) => (spec?.jobTemplate?.spec ?? spec)?.template ?? []);
+  const templates = apiObjectsBelow(owner).map((object) => podTemplateIn(app.rendered.manifestOf(object)));
   const needed = templates.flatMap((template) => referencesOf(new SetView({ spec: { template } }, new ObjectSet([]))));
   return removed
     .filter(({ kind, name }) => needed.some((reference) => reference.kind === kind && reference.name === name))

@@ -1,7 +1,7 @@
 // Recognizes the objects that are probably never applied as they are written.
 import type { Group } from './groups';
 import type { Source } from './source';
-import { podSpecOf } from '../../../model/objects/workloads';
+import { WORKLOAD_KINDS, podSpecIn } from '../../../model/objects/pod-places';
 import { uniqueBy } from '../../../model/values/collections';
 import { type Json, list, map } from '../../../model/values/json';
 import { reachedFrom, resourceFilesOf } from '../kustomize/kustomization';
@@ -32,7 +32,7 @@ function isUnusedIn({ kind, notBuiltReason, top }: Group, source: Source): boole
 
 /** Whether a workload has neither a selector nor an image, like a patch or a fragment for server-side apply. */
 export function isPartial(object: Json): boolean {
-  const pod = object?.kind === 'Pod' ? undefined : podSpecOf(object);
+  const pod = object?.kind !== 'Pod' && WORKLOAD_KINDS.includes(object?.kind) ? podSpecIn(object) : undefined;
   if (pod === undefined || isSet(map(object.spec).selector)) return false;
   return ![...list(pod.containers), ...list(pod.initContainers)].some((container) => isSet(container?.image));
 }

@@ -4,6 +4,7 @@ import { peerServiceName } from '../../identity/names';
 import { withoutComments } from '../../values/config-entries';
 import { hasFinalDot } from '../../values/final-dot';
 import { type FieldPath, type Json, list, map, text } from '../../values/json';
+import { podSpecIn, podSpecPathOf } from '../pod-places';
 import { referencesOf } from '../references';
 import type { SetView } from '../set-view';
 
@@ -59,11 +60,9 @@ export function podNames(set: SetView): readonly PodName[] {
 
 /** Every `<set>-<n>.<service>` in the containers of another workload, such as a Deployment or CronJob. */
 export function namesOfClient(workload: Json): PodName[] {
-  const jobs: FieldPath = workload.kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec'] : ['spec'];
-  const pod: FieldPath = workload.kind === 'Pod' ? ['spec'] : [...jobs, 'template', 'spec'];
-  const spec = pod.reduce<Json>((found, key) => map(found)[key], workload);
+  const pod = podSpecPathOf(workload.kind);
   const containers = ['containers', 'initContainers'].flatMap((field) =>
-    list(map(spec)[field]).map((container, i) => ({ container: map(container), path: [...pod, field, i] })),
+    list(podSpecIn(workload)[field]).map((container, i) => ({ container: map(container), path: [...pod, field, i] })),
   );
   return literalsOf({ object: workload, containers }).flatMap(namesIn);
 }
