@@ -10,7 +10,7 @@ import {
   normalPath,
   pathBelow,
 } from '../../model/objects/storage/mounts';
-import { type VolumeKind, kindOfVolume, volumesOf } from '../../model/objects/storage/volumes';
+import { type DataKeeper, type VolumeKind, kindOfVolume, volumesOf } from '../../model/objects/storage/volumes';
 import { landingOf } from '../../model/paths/landing';
 import { type FieldPath, type Json, list, map } from '../../model/values/json';
 
@@ -22,9 +22,9 @@ export interface VolumeFolder {
   readonly title: string;
   readonly folder: string;
   /** The kind of storage that keeps the data when the pod is replaced; undefined if the data is lost. */
-  readonly keptBy?: 'template' | 'claim' | 'node' | 'server';
-  /** The NFS server and the directory on it in which `folder` starts. Several volumes can lead to the same place. */
-  readonly nfsRoot?: string;
+  readonly keptBy?: DataKeeper;
+  /** The disk, or the server and the directory on it, in which `folder` starts. Several volumes can lead to the same place. */
+  readonly root?: string;
   /** Whether the volume is made for several workloads. */
   readonly isShared?: boolean;
 }
@@ -40,41 +40,44 @@ export interface Mount extends VolumeFolder {
 
 export const EMPTY_DIR = 'an emptyDir';
 const NO_VOLUME: VolumeFolder = { volume: 'no volume', title: "the container's own file system", folder: '/' };
-/** Host paths that pods mount for purposes other than storing data. */
-const SYSTEM_PATH = /^\/(sys|proc|dev|etc|run|lib|usr|var\/(run|log))(\/|$)/;
 
 export function volumeOf(set: SetView, name: string): VolumeFolder {
-  const { isTemplate, field, source } = volumesOf(set).get(name) ?? {};
-  if (isTemplate) {
-    return { volume: `claim template ${name}`, title: `the volume "${name}"`, folder: '/', keptBy: 'template' };
+  const { keptBy, field, source } = volumesOf(set).get(name) ?? {};
+  if (keptBy === 'template') {
+    return { volume: `claim template ${name}`, title: `the volume "${name}"`, folder: '/', keptBy };
   }
-  if (field === 'persistentVolumeClaim') {
+  if (keptBy === 'claim') {
     const claim = scalar(source.claimName);
     return {
       volume: `claim ${claim}`,
       title: `the PVC "${claim}"`,
       folder: '/',
-      keptBy: 'claim',
+      keptBy,
       ...sharingOf(set, claim),
     };
   }
-  if (field === 'hostPath' && !SYSTEM_PATH.test(scalar(source.path))) {
-    return { volume: 'the node', title: "the node's file system", folder: scalar(source.path), keptBy: 'node' };
+  if (keptBy === 'node') {
+    return { volume: 'the node', title: "the node's file system", folder: scalar(source.path), keptBy };
   }
   if (field === 'nfs') {
     const volume = `NFS server ${scalar(source.server)}`;
-    const sharing = { nfsRoot: scalar(source.server), isShared: true };
-    return { volume, title: `the ${volume}`, folder: scalar(source.path), keptBy: 'server', ...sharing };
+    const sharing = { root: scalar(source.server), isShared: true };
+    return { volume, title: `the ${volume}`, folder: scalar(source.path), keptBy, ...sharing };
   }
-  return field === 'emptyDir'
-    ? { volume: EMPTY_DIR, title: EMPTY_DIR, folder: '/' }
-    : { volume: `volume ${name}`, title: `the pod's volume "${name}"`, folder: '/' };
+  if (field === 'emptyDir') return { volume: EMPTY_DIR, title: EMPTY_DIR, folder: '/' };
+  const ofPod = { volume: `volume ${name}`, title: `the pod's volume "${name}"`, folder: '/' };
+  return keptBy ? { ...ofPod, keptBy, root: rootOf(field!, source), isShared: keptBy === 'server' } : ofPod;
 }
 
-function sharingOf(set: SetView, name: string): Pick<VolumeFolder, 'nfsRoot' | 'isShared'> {
+/** Equal sources lead to the same files, whatever the volume is called. */
+function rootOf(field: string, source: Json): string {
+  return `${field} ${encodeURIComponent(JSON.stringify(source, Object.keys(source).sort()))}`;
+}
+
+function sharingOf(set: SetView, name: string): Pick<VolumeFolder, 'root' | 'isShared'> {
   const claim = set.all.find('PersistentVolumeClaim', set.namespace, name);
   return {
-    nfsRoot: nfsRootOf(map(boundVolumeOf(set, name, claim)?.spec)),
+    root: nfsRootOf(map(boundVolumeOf(set, name, claim)?.spec)),
     isShared: list(claim?.spec?.accessModes).includes('ReadWriteMany'),
   };
 }
@@ -148,19 +151,19 @@ export function locationOf(container: ComparedContainer, directory: string, imag
   if (landingOf(container.set, container.holder, directory, imageVolumes).kind === 'image volume') {
     return { ...NO_VOLUME, volume: "the image's own volume", title: 'the temporary volume that the image declares' };
   }
-  const { volume, title, keptBy, nfsRoot, view, at } = mount;
+  const { volume, title, keptBy, root, view, at } = mount;
   return {
     volume,
     title,
     keptBy,
-    nfsRoot,
+    root,
     folder: normalPath(`${mount.folder}/${pathBelow({ ...view, at }, directory)}`),
   };
 }
 
 export function isSameLocation(one: VolumeFolder, other: VolumeFolder): boolean {
   if (one.volume === other.volume) return one.folder === other.folder;
-  const [from, to] = [one, other].map(({ nfsRoot, folder }) => nfsRoot && normalPath(`/${nfsRoot}/${folder}`));
+  const [from, to] = [one, other].map(({ root, folder }) => root && normalPath(`/${root}/${folder}`));
   return from !== undefined && from === to;
 }
 

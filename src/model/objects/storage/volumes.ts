@@ -5,6 +5,12 @@ import type { SetView } from '../set-view';
 /** What a volume is, as far as that decides what happens to the files on it. The kubelet writes those of `files`. */
 export type VolumeKind = 'PVC' | 'emptyDir' | 'ephemeral' | 'hostPath' | 'files' | 'other';
 
+/**
+ * What keeps the data of a volume when the pod is replaced. A `disk` is a block device that the pod template names, and a
+ * `server` is a file share.
+ */
+export type DataKeeper = 'template' | 'claim' | 'node' | 'server' | 'disk';
+
 /** A volume of the pods, which is either in the pod template or comes from a volume claim template. */
 export interface VolumeView {
   readonly name: string;
@@ -18,6 +24,8 @@ export interface VolumeView {
   readonly isTemplate: boolean;
   /** Whether the pods can find files there that earlier pods have written. */
   readonly outlivesPod: boolean;
+  /** Undefined if the volume does not outlive the pod, or is a directory of the node's own system. */
+  readonly keptBy?: DataKeeper;
 }
 
 const KIND_OF_FIELD: ReadonlyMap<string, VolumeKind> = new Map([
@@ -44,6 +52,10 @@ const MADE_FOR_POD: ReadonlySet<string> = new Set([
   'gitRepo',
 ]);
 
+const FILE_SHARES: ReadonlySet<string> = new Set(['nfs', 'azureFile', 'cephfs', 'glusterfs', 'quobyte']);
+/** Host paths that pods mount for purposes other than storing data. */
+const SYSTEM_PATH = /^\/(sys|proc|dev|etc|run|lib|usr|var\/(run|log))(\/|$)/;
+
 /** The volumes of the pods by name. As in the controller, a claim template replaces a volume of the same name. */
 export const volumesOf = oncePerSet((set): ReadonlyMap<string, VolumeView> => {
   const ofPod = set.volumes.map((volume, i) => podVolume(volume, set.podPath('volumes', i)));
@@ -54,6 +66,7 @@ export const volumesOf = oncePerSet((set): ReadonlyMap<string, VolumeView> => {
     path: ['spec', 'volumeClaimTemplates', i],
     isTemplate: true,
     outlivesPod: true,
+    keptBy: 'template',
   }));
   return new Map([...ofPod, ...ofTemplates].filter(({ name }) => name !== '').map((each) => [each.name, each]));
 });
@@ -82,5 +95,13 @@ function podVolume(volume: Json, path: FieldPath): VolumeView {
     path: [...path, field],
     isTemplate: false,
     outlivesPod: !MADE_FOR_POD.has(field),
+    keptBy: keeperOf(field, map(volume[field])),
   };
+}
+
+function keeperOf(field: string, source: Json): DataKeeper | undefined {
+  if (MADE_FOR_POD.has(field)) return undefined;
+  if (field === 'persistentVolumeClaim') return 'claim';
+  if (field === 'hostPath') return SYSTEM_PATH.test(text(source.path) ?? '') ? undefined : 'node';
+  return FILE_SHARES.has(field) ? 'server' : 'disk';
 }
