@@ -28,7 +28,7 @@ const CHOICES: Readonly<Record<string, Choices>> = {
   etcd: { about: 'etcd 3.6, as a cluster of three pods', needsPolicy: true, gibibytes: 20 },
   kafka: { about: 'Kafka 4.3 without ZooKeeper (KRaft)', gibibytes: 20 },
   mariadb: { about: 'MariaDB 11.8, as one pod with a database for your application', hasDatabase: true, gibibytes: 20 },
-  memcached: { about: 'Memcached 1.6, as independent pods that store nothing on disk' },
+  memcached: { about: 'Memcached 1.6, as independent pods that store nothing on disk', needsPolicy: true },
   mysql: {
     about: 'MySQL 8.4, as one pod with a database for your application',
     replicas: 1,
@@ -42,7 +42,7 @@ const CHOICES: Readonly<Record<string, Choices>> = {
     hasDatabase: true,
     gibibytes: 20,
   },
-  prometheus: { about: 'Prometheus 3, whose replicas each scrape all targets', gibibytes: 20 },
+  prometheus: { about: 'Prometheus 3, whose replicas each scrape all targets', needsPolicy: true, gibibytes: 20 },
   redis: { about: 'Redis 8, as one pod that keeps its data on a volume', replicas: 1, gibibytes: 10 },
   zookeeper: { about: 'ZooKeeper 3.9, as a cluster of three pods', gibibytes: 10 },
 };

@@ -134,7 +134,10 @@ describe('the growTo prop of a server class', () => {
   const credentials = Credentials.fromSecretName('login');
   const declared = (Server: any, props: object) => {
     const scope = chart();
-    return { scope, server: new Server(scope, 'db', { ...COMMON, ...props }) };
+    const server = new Server(scope, 'db', { ...COMMON, ...props });
+    // Prometheus has no password, so it needs a NetworkPolicy.
+    if (Server === Prometheus) server.workload.addNetworkPolicy({ clients: [kplus.Pods.all(scope, 'clients')] });
+    return { scope, server };
   };
 
   test.each([
