@@ -15,8 +15,8 @@ const FORMS: readonly RegExp[] = [
   ENCODED_TOKEN,
   // `${NAME}`, `${NAME:=x}` and `${NAME/a/b}` of Flux, envsubst and OpenShift.
   /\$\{\{?\w+(?:[-=+?:/#%^,][^{}]*)?\}/,
-  // `$NAME` of envsubst and `$(NAME)` of Kustomize. Inside a longer text, only capitals tell them from a password.
-  /^\$\w+$|^\$\(\w+\)$|\$\(?[A-Z][A-Z0-9_]+\b/,
+  // `$NAME` of envsubst and `$(NAME)` of Kustomize, as the whole value.
+  /^\$\w+$|^\$\(\w+\)$/,
   // An expression of Helm.
   /\{\{[^{}]+\}\}/,
   // What scripts replace with sed.
@@ -28,7 +28,15 @@ const FORMS: readonly RegExp[] = [
 ];
 const PLACEHOLDER = new RegExp(FORMS.map(({ source }) => source).join('|'));
 
+/** `$NAME` or `$(NAME)` inside a longer text, as in `prod-$STAGE`. */
+const BARE_NAME = /\$\(?[A-Z][A-Z0-9_]+\b/;
+
 /** Whether a value is, or contains, a placeholder of Flux, Helm, envsubst, the AWS CDK or a similar tool. */
 export function isFilledInLater(value: unknown): boolean {
+  return typeof value === 'string' && (PLACEHOLDER.test(value) || BARE_NAME.test(value));
+}
+
+/** The same for a value of a Secret, where text such as `Xk$R7/p` is more likely a generated password. */
+export function isSecretFilledInLater(value: unknown): boolean {
   return typeof value === 'string' && PLACEHOLDER.test(value);
 }

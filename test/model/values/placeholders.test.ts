@@ -1,3 +1,4 @@
+import { awaitsSubstitution } from '../../../src/model/objects/completion/replaced-values';
 import { isFilledInLater } from '../../../src/model/values/placeholders';
 
 describe('isFilledInLater', () => {
@@ -29,4 +30,15 @@ describe('isFilledInLater', () => {
       expect(isFilledInLater(value)).toBe(false);
     },
   );
+});
+
+describe.each(['data', 'stringData'])('a value in the %s of a Secret', (field) => {
+  test.each([
+    ['Xk$R7/p@ss', false],
+    ['Pa$$W0RD@/#', false],
+    ['$PASSWORD', true],
+    ['postgres://app:${PASSWORD}@db', true],
+  ])('that reads %s awaits a substitution: %s', (password, awaits) => {
+    expect(awaitsSubstitution({ kind: 'Secret', [field]: { password } }, [field, 'password'])).toBe(awaits);
+  });
 });

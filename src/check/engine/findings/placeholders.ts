@@ -1,7 +1,11 @@
 import { shellPath } from '../../../model/identity/shell-word';
-import { awaitsSubstitution, hasCiphertext } from '../../../model/objects/completion/replaced-values';
+import {
+  awaitsSubstitution,
+  hasCiphertext,
+  placeholderTestFor,
+} from '../../../model/objects/completion/replaced-values';
 import { type FieldPath, type Json, text, valueAt } from '../../../model/values/json';
-import { isFilledInLater, unresolvedTokenIn } from '../../../model/values/placeholders';
+import { unresolvedTokenIn } from '../../../model/values/placeholders';
 import type { InputProblem } from '../../../model/yaml/input-problem';
 import { isForeign } from '../../../rules/rule';
 import { causing } from '../../../text/message';
@@ -16,6 +20,7 @@ const OF_BYTES = /^[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+$/;
 /** Whether a finding is about a value that is substituted before the apply, and so is not known yet. */
 export function isPlaceholder(ruleId: string, object: Json, path: FieldPath): boolean {
   const isByHand = (value: string): boolean => ASKING.test(value) || (path[0] === 'data' && OF_BYTES.test(value));
+  const isFilledInLater = placeholderTestFor(object, path);
   // SOPS only decrypts objects with the field `sops`, whose ciphertext is not judged in the first place.
   const isOne = (value: unknown): boolean =>
     (isFilledInLater(value) && !hasCiphertext(value)) || isByHand(text(value) ?? '');

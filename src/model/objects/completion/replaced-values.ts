@@ -1,5 +1,5 @@
 import { type FieldPath, type Json, isMap, map, text, valueAt } from '../../values/json';
-import { isFilledInLater } from '../../values/placeholders';
+import { isFilledInLater, isSecretFilledInLater } from '../../values/placeholders';
 
 const ENCRYPTED = /ENC\[AES256_GCM,data:[^\]]*\]/;
 
@@ -45,12 +45,22 @@ export function replacedBeforeApply(object: Json, path: FieldPath): 'all' | 'par
 /** Fields where `${NAME}` may be intended, because a shell, the kubelet or an application interprets the value. */
 const READ_LATER: ReadonlySet<unknown> = new Set(['command', 'args', 'env', 'annotations']);
 
+/** The function that recognizes a placeholder in a field. */
+export function placeholderTestFor(object: Json, [field]: FieldPath): (value: unknown) => boolean {
+  const isSecret = object.kind === 'Secret' && (field === 'data' || field === 'stringData');
+  return isSecret ? isSecretFilledInLater : isFilledInLater;
+}
+
 /**
  * Whether a field has a placeholder that only makes sense if a tool replaces it before the apply.
  *
  * @param isPlaceholder recognizes the text of one
  */
-export function awaitsSubstitution(object: Json, path: FieldPath, isPlaceholder = isFilledInLater): boolean {
+export function awaitsSubstitution(
+  object: Json,
+  path: FieldPath,
+  isPlaceholder = placeholderTestFor(object, path),
+): boolean {
   if (path.some((key) => READ_LATER.has(key)) || (path[0] === 'data' && object.kind !== 'Secret')) return false;
   const value = valueAt(object, path);
   // The kubelet expands this form.

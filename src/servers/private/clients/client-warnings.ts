@@ -3,7 +3,7 @@ import type * as kplus from 'cdk8s-plus-28';
 import { type Client, type ClientContainer, referencesIn } from './client';
 import type { UrlPassword } from './client-url';
 import { type LoginFacts, type ServerLogin, loginFacts } from './login-facts';
-import { isFilledInLater } from '../../../model/values/placeholders';
+import { isSecretFilledInLater } from '../../../model/values/placeholders';
 import {
   CLIENT_ADMINISTRATOR,
   CLIENT_PASSWORD,
@@ -157,7 +157,7 @@ export function pullSecretCheck({ props, defaults }: ServerSet, client: Client, 
 function finalValue(app: AppView, { construct, namespace }: Client, source: kplus.EnvValue): string | undefined {
   const { name, key } = source.valueFrom.secretKeyRef;
   const value = app.secretValue(construct, { namespace, name, key });
-  return value === undefined || isFilledInLater(value) ? undefined : value;
+  return value === undefined || isSecretFilledInLater(value) ? undefined : value;
 }
 
 /** Whether `copy` is the percent-encoded password. If the password is unknown, only the encoding is checked. */
