@@ -188,3 +188,20 @@ describe('removing pods with PVCs whose members are not known', () => {
     expect(scaled(short, 5, 3).changes[0].message).toMatch(/^removes db-3, db-4; their PVCs are kept/);
   });
 });
+
+describe('other changes of the number of pods', () => {
+  test('tell pods with shards to move shards to the new ones', () => {
+    expect(scaled(SHARDS, 3, 5).text).toContain('the new pods start without shards');
+  });
+
+  test('tell pods with shards that stop to start all of them again', () => {
+    expect(scaled(SHARDS, 5, 0).changes[0].message).toContain('the pods hold shards, so start all 5 of them again');
+  });
+
+  test.each(['minio/minio:RELEASE.2025-04-22T22-12-26Z', 'cockroachdb/cockroach:v24.3.0'])(
+    'warn about the data of removed pods of %s, although they form a quorum',
+    (image) => {
+      expect(scaled({ image }, 5, 4).changes[0].message).toMatch(/^removes db-4; data that only the removed pods hold/);
+    },
+  );
+});

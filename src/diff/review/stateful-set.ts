@@ -135,6 +135,9 @@ function riskOfNewPods(old: SetView, next: SetView): string {
     const steps = `add one member at a time, tell the server about each, and end with an odd number, as described in ${manualPage('guides/scaling.md')}`;
     return `the new pods may not join the quorum by themselves; ${steps}${adviceOnFounders(old, next)}`;
   }
+  if (next.copies !== undefined) {
+    return 'the new pods start without shards; if the server does not do so by itself, add them to its members and move shards to them';
+  }
   return next.claims.length > 0
     ? 'the new pods start with empty volumes; unless they copy the data, clients get different answers from different pods'
     : 'several pods then write to the same volume, or cannot attach it';

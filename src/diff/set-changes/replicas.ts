@@ -99,10 +99,13 @@ function podNames(set: string, ordinals: readonly number[]): string | undefined 
   );
 }
 
-/** The part of a message that says what happens to the data of removed pods, while other pods go on serving. */
+/** The part of a message that says what happens to the data of removed pods. */
 function effectOnData(change: SetChange, removed: readonly number[]): string {
-  if (removed.length === 0 || change.next.spec.replicas === 0) return '';
+  if (removed.length === 0) return '';
   const copies = declaredCopies(change);
+  if (change.next.spec.replicas === 0) {
+    return copies === undefined ? '' : `; the pods hold shards, so start all ${removed.length} of them again later`;
+  }
   if (copies !== undefined) {
     const effect = removed.length < copies ? 'some items lose a copy' : 'some items may become unavailable';
     return `; the pods hold shards with ${copiesOfEachItem(copies)}, so ${effect}: remove one pod at a time, and first move its data to the pods that stay`;
