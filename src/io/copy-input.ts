@@ -15,16 +15,23 @@ function isResolvedLater({ resolve, produce }: { resolve?: unknown; produce?: un
 
 type Data = Record<string, unknown>;
 
-/** @param copies what has been copied so far, because a user's object may refer to itself */
-function copyOf(original: any, copies: Map<object, unknown>): any {
+/**
+ * @param copies what has been copied so far, because a user's object may refer to itself
+ * @param classes the prototypes whose getters have led here, because a getter may return a new instance each time
+ */
+function copyOf(original: any, copies: Map<object, unknown>, classes: readonly object[] = []): any {
   const copy = Array.isArray(original) ? [...original] : { ...original };
   copies.set(original, copy);
-  const copied = (value: unknown): unknown => (isData(value) ? (copies.get(value) ?? copyOf(value, copies)) : value);
-  for (const key in original) copy[key] = copied(original[key]);
+  const copied = (value: unknown, above: readonly object[]): unknown => {
+    if (!isData(value) || above.includes(Object.getPrototypeOf(value))) return value;
+    return copies.get(value) ?? copyOf(value, copies, above);
+  };
+  for (const key in original) copy[key] = copied(original[key], classes);
   if (Array.isArray(original) || isPlainObject(original)) return copy;
+  const prototype = Object.getPrototypeOf(original);
   // A spread would lose the getters of the class, and they could not read the private fields of a copy.
-  for (const key of gettersOf(original)) copy[key] = copied(original[key]);
-  return Object.setPrototypeOf(copy, Object.getPrototypeOf(original));
+  for (const key of gettersOf(original)) copy[key] = copied(original[key], [...classes, prototype]);
+  return Object.setPrototypeOf(copy, prototype);
 }
 
 /** The names of the getters that an object has from its class and the classes above that. */

@@ -38,6 +38,18 @@ describe('copyInput', () => {
     expect(copyInput({ value }).value).toBe(value);
   });
 
+  test('copies props whose getter returns a new instance of their class', () => {
+    class Props {
+      public constructor(public readonly replicas: number) {}
+
+      public get variants() {
+        return { small: new Props(1) };
+      }
+    }
+    const copy = copyInput(new Props(3));
+    expect([copy.replicas, copy.variants.small.replicas]).toEqual([3, 1]);
+  });
+
   test('copies props that have a callback', () => {
     const input = { onReady: () => 1, args: ['a'] };
     const copy = copyInput(input);
