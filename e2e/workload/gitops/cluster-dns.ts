@@ -43,7 +43,8 @@ export async function keepsClusterDns(plane: ControlPlane, controller: Controlle
     const still = await now();
 
     await app.commit([other]);
-    await app.whenApplied();
+    // Argo CD stays Synced and starts no sync by itself, so this one gives it the chance to prune.
+    const refusal = await app.sync();
     const out = await now();
     // Commit the ConfigMap again first. Flux stops tracking an object that has left the repository, so deleting the app
     // would prove nothing.
@@ -54,6 +55,7 @@ export async function keepsClusterDns(plane: ControlPlane, controller: Controlle
 
     const wrong = [
       ...drift,
+      ...(refusal === undefined ? [] : [refusal]),
       ...(changed.data.Corefile === wanted.data.Corefile ? [] : ['its Corefile is not that of the repository']),
       ...(changed.data.other === 'of somebody else' ? [] : ['a key of somebody else is gone']),
       ...(still.metadata.resourceVersion === changed.metadata.resourceVersion ? [] : ['it is written again and again']),
