@@ -1,4 +1,5 @@
 import { ok, strictEqual } from 'assert';
+import { fromNewestBackup } from './newest-backup';
 import { updateProtectedWorkload, updateRootWorkload } from './root-workload';
 import { Fault, Trial } from './trial';
 import { usualProps } from './usual-props';
@@ -153,7 +154,7 @@ async function update(trial: Trial, release: Release, backup = usualProps(trial.
 
   await trial.destroy();
   trial.writer.forgetSince(saved);
-  await trial.apply({ backup: usual.backup, restoreFrom: RestoreSource.fromClaim(`${driver.name}-backup`) });
+  await trial.apply({ backup: usual.backup, restoreFrom: await fromNewestBackup(trial) });
   await trial.verify();
   await trial.apply({ restoreFrom: undefined });
   await trial.verify();

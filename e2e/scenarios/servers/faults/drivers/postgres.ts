@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'fs';
 import { Chart } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { withOneMember } from './single';
-import { Credentials, Postgres, PostgresProps, RestoreSource } from '../../../../../src';
+import { Credentials, Postgres, PostgresProps } from '../../../../../src';
 import type { Library } from '../../../../package/release/released-sources';
 import { wordsIn } from '../../../support/ledger';
 import { uncordon } from '../../../support/nodes';
@@ -16,6 +16,7 @@ import { TrialProps, everySecond } from '../driver';
 import { FAULTS, crash, loseDisk } from '../faults';
 import { lostPackets } from '../lost-packets';
 import { migration } from '../migration';
+import { fromNewestBackup } from '../newest-backup';
 import { staleNames } from '../stale-names';
 import { Driver, Fault, HARD_PASSWORD, PATIENCE, Trial } from '../trial';
 
@@ -241,9 +242,7 @@ const nextMajor: Fault = {
     await trial.runPage('backup');
     await trial.destroy();
     trial.writer.forgetSince(saved);
-    await trial.apply(
-      own({ version: NEXT_VERSION, restoreFrom: RestoreSource.fromClaim(`${trial.driver.name}-backup`) }),
-    );
+    await trial.apply(own({ version: NEXT_VERSION, restoreFrom: await fromNewestBackup(trial) }));
     await trial.verify();
     strictEqual(await postgres.version(trial), NEXT_VERSION);
     doesNotMatch(await trial.log(trial.podName()), /Running \/init-scripts/);
