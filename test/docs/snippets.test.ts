@@ -66,6 +66,8 @@ test('every TypeScript snippet of the documentation compiles', () => {
       strict: true,
       skipLibCheck: true,
       target: 'es2025',
+      // The snippets import the source, which uses the features of Node 26.
+      lib: ['esnext'],
       module: 'nodenext',
       types: ['jest', 'node'],
       paths: { 'cdk8s-stateful': [join(ROOT, 'src')] },
