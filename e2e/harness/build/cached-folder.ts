@@ -29,7 +29,9 @@ export function cachedFolder(name: string, key: string, fill: (folder: string) =
   } finally {
     work.stop();
   }
-  renameSync(place, folder);
+  // Another run may have finished the same folder meanwhile, and may already use it.
+  if (existsSync(folder)) rmSync(place, { recursive: true });
+  else renameSync(place, folder);
   return folder;
 }
 
