@@ -54,7 +54,7 @@ describe('a short version tag, such as 17 or 8.4', () => {
 
   test('a tag that can later resolve to an untested minor version gets a warning', () => {
     expect(warningsOf('Prometheus', { version: '3' })).toEqual([
-      'server-version-untested: version: the tag 3 follows the newest Prometheus 3.x, but this class supports only 3.13.x; ' +
+      'server-version-untested: version: the tag 3 follows the newest Prometheus 3.x, but this class supports only 3.13.x, 3.14.x, 3.15.x, 3.16.x, 3.17.x; ' +
         "write a version such as '3.13.7'",
     ]);
   });
@@ -81,7 +81,7 @@ describe('a Postgres tag that names no Linux distribution', () => {
 
 describe('a release line that is newer than the tested ones', () => {
   const STEPS: Array<[ServerName, string, string, string]> = [
-    ['Prometheus', '3.13.2', '3.14.0', 'Prometheus 3.14'],
+    ['Prometheus', '3.17.0', '3.18.0', 'Prometheus 3.18'],
     ['Kafka', '4.4.0', '4.5.0', 'Kafka 4.5'],
     ['Redis', '8.8.0', '9.0.0', 'Redis 9.0'],
     ['Redis', '8.8.6', '8.12.2', 'Redis 8.12'],
@@ -137,6 +137,11 @@ describe('a release line that is newer than the tested ones', () => {
     expect(warningsOf(name, { version: to })).toEqual([]);
     expect(hazardsOf(name, from, to)).toEqual([]);
     expect(hazardsOf(name, to, from)).toEqual([expect.stringContaining(`would have to open data written by ${to}`)]);
+  });
+
+  test('upgrading Prometheus from 3.13.7 to the tested 3.17.0 gets no warning and no hazard', () => {
+    expect(warningsOf('Prometheus', { version: '3.17.0' })).toEqual([]);
+    expect(hazardsOf('Prometheus', '3.13.7', '3.17.0')).toEqual([]);
   });
 
   test('diff stops the upgrade of Etcd to 3.7 from an early patch release, or with a setting that 3.7 has removed', () => {

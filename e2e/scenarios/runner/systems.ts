@@ -30,6 +30,7 @@ import { natsStaleNames } from '../servers/nats/stale-names';
 import { natsStreams } from '../servers/nats/streams';
 import { prometheusArticle } from '../servers/prometheus/article';
 import { prometheusFullDisk } from '../servers/prometheus/full-disk';
+import { prometheusNextLine } from '../servers/prometheus/next-line';
 import { prometheusReplicas } from '../servers/prometheus/replicas';
 import { prometheusUpkeep } from '../servers/prometheus/upkeep';
 import { rabbitMqCluster } from '../servers/rabbitmq/cluster';
@@ -151,6 +152,7 @@ export const SYSTEMS: readonly Scenario[] = [
   etcdNextLine,
   kafkaNextLine,
   natsNextLine,
+  prometheusNextLine,
   zooKeeperNextLine,
   ...DAMAGED_VOLUMES,
   ...IDLE_COST,

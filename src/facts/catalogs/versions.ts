@@ -43,10 +43,10 @@ export const SERVER_VERSIONS = {
     suffix: '-trixie',
   },
   prometheus: {
-    lines: ['3.13'],
+    lines: ['3.13', '3.14', '3.15', '3.16', '3.17'],
     advised: '3.13.7',
-    tested: ['3.13.2'],
-    untested: ['3.14', '3.15', '3.16', '3.17'],
+    others: ['3.17.0', '3.16.0', '3.15.1', '3.14.0'],
+    tested: ['3.13.2', '3.17.0'],
     tagLengths: [1, 3],
   },
   redis: {

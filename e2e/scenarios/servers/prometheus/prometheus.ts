@@ -14,11 +14,11 @@ const ITSELF =
   'global: { scrape_interval: 15s }\nscrape_configs: [{ job_name: prometheus, static_configs: [{ targets: ["localhost:9090"] }] }]\n';
 
 /** A Prometheus image under the name that a manifest uses. */
-export function prometheusImage(name: string): Image {
+export function prometheusImage(name: string, program = PROMETHEUS): Image {
   const { programs, links } = busybox();
   return {
     name,
-    programs: { ...programs, '/bin/prometheus': goBinary(PROMETHEUS) },
+    programs: { ...programs, '/bin/prometheus': goBinary(program) },
     links,
     texts: { '/etc/prometheus/prometheus.yml': ITSELF },
     entrypoint: ['/bin/prometheus'],
@@ -56,6 +56,11 @@ export async function query(
 ): Promise<readonly Sample[]> {
   const at = time === undefined ? '' : `&time=${time}`;
   return (await ask(context, pod, `query?query=${encodeURIComponent(expression)}${at}`)).result;
+}
+
+/** The values of `up` that a replica has for a moment in seconds. */
+export async function valuesAt(context: Context, pod: string, time: number): Promise<string[]> {
+  return (await query(context, pod, 'up', time)).map(({ value }) => value[1]);
 }
 
 /** Names of all alerting and recording rules that a replica has loaded. */

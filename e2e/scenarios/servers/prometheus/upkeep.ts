@@ -1,13 +1,14 @@
 import { deepStrictEqual, match } from 'assert';
 import { join } from 'path';
 import { Duration, Size } from 'cdk8s';
-import { ask, prometheusImage, query } from './prometheus';
+import { ask, prometheusImage, query, valuesAt } from './prometheus';
 import { Prometheus } from '../../../../src';
 import { signalContainersOf } from '../../../harness/cluster/node/ctr';
 import { Context } from '../../runner/context';
 import { nodeFolder } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
 import { startRendered } from '../../support/example';
+import { LiveSet } from '../../support/live-set';
 import { softwareWorkload } from '../../support/software-workload';
 import { PageSteps } from '../faults/page-steps';
 
@@ -55,28 +56,40 @@ export const prometheusUpkeep: Scenario = {
     for (const pod of PODS) await whenKept(pod);
     match((await ask(context, PODS[0], 'status/runtimeinfo')).storageRetention, /^30d or 16GiB$/);
 
-    const killed = await set.pods();
-    await Promise.all(
-      killed.map(({ node, uid }) => signalContainersOf(join(nodeFolder(node), 'containerd.sock'), uid, 'SIGKILL')),
-    );
-    await context.until(
-      'both to restart',
-      240,
-      async () => (await set.pods()).every(({ restarts, ready }, at) => ready && restarts > killed[at].restarts),
-      1000,
-    );
+    await killAll(context, set);
     for (const pod of PODS) await whenKept(pod);
 
-    await context.client.delete(context.path(`persistentvolumeclaims/data-${PODS[1]}`));
-    await set.remove(killed[1]);
-    await set.whenReplaced(killed[1], 240);
-    deepStrictEqual(await valuesAt(context, PODS[1], time), []);
-    await page.run('backup');
-    await page.run('restore');
+    await restoreSecondReplica(context, set, time);
     await whenKept(PODS[1]);
   },
 };
 
-async function valuesAt(context: Context, pod: string, time: number): Promise<string[]> {
-  return (await query(context, pod, 'up', time)).map(({ value }) => value[1]);
+/** Kills the processes of all replicas, and waits until they are ready again. */
+export async function killAll(context: Context, set: LiveSet): Promise<void> {
+  const killed = await set.pods();
+  await Promise.all(
+    killed.map(({ node, uid }) => signalContainersOf(join(nodeFolder(node), 'containerd.sock'), uid, 'SIGKILL')),
+  );
+  await context.until(
+    'both to restart',
+    240,
+    async () => (await set.pods()).every(({ restarts, ready }, at) => ready && restarts > killed[at].restarts),
+    1000,
+  );
+}
+
+/**
+ * Gives the second replica a new disk, and then the samples of the first by the steps of the page.
+ *
+ * @param time a moment for which the old disk had samples
+ */
+export async function restoreSecondReplica(context: Context, set: LiveSet, time: number): Promise<void> {
+  const page = new PageSteps(context, 'prometheus.md');
+  const second = await set.pod(1);
+  await context.client.delete(context.path(`persistentvolumeclaims/data-${second.name}`));
+  await set.remove(second);
+  await set.whenReplaced(second, 240);
+  deepStrictEqual(await valuesAt(context, second.name, time), []);
+  await page.run('backup');
+  await page.run('restore');
 }
