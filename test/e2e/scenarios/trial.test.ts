@@ -1,5 +1,7 @@
+import { App, Chart } from 'cdk8s';
 import { waitFor } from '../../../e2e/harness/process/wait';
 import type { Context } from '../../../e2e/scenarios/runner/context';
+import { DRIVERS } from '../../../e2e/scenarios/servers/faults/drivers';
 import { Driver, Trial } from '../../../e2e/scenarios/servers/faults/trial';
 
 // These would start OpenSSL and a process that guards the folder.
@@ -26,4 +28,25 @@ test('the fault suite counts a pod as needing manual recovery if its log asks fo
 
 test('the fault suite ignores a log message that asks for manual recovery once the server has healed', async () => {
   expect(await waitsForHelp([false, true], 'To go on, run recover.sh')).toBe(false);
+});
+
+describe('the fault suite recognizes this checkout in a copy of its module, which tsx makes for each importing file', () => {
+  function renderedWithCopy(id: string): string {
+    const app = new App();
+    const synth = (declare: (chart: Chart) => unknown) => declare(new Chart(app, 'scenario', { namespace: 'faults' }));
+    const context = { synth, atEnd: () => undefined } as unknown as Context;
+    const driver = DRIVERS.find((each) => each.id === id)!;
+    const trial = new Trial(context, driver, 'node-1', 'client');
+    trial.library = { ...trial.library };
+    trial.render();
+    return app.synthYaml();
+  }
+
+  test('a server that follows a failed fault still accepts its untested backups', () => {
+    expect(renderedWithCopy('postgres')).toContain('server-backup-untested: the tests restore the backups themselves');
+  });
+
+  test('a server with one member keeps the default for disruptions', () => {
+    expect(renderedWithCopy('postgres-single')).toContain('pdb-single-replica: the server has one member');
+  });
 });

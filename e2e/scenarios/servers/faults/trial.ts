@@ -9,6 +9,7 @@ import { Authority } from './authority';
 import { volumeOf } from './disks';
 import type { DriverOf, FaultOf, TestedServer, TrialProps } from './driver';
 import { filledIn, pageBlock } from './page-commands';
+import { isThisCheckout } from './this-checkout';
 import { acceptUntestedBackups, usualProps } from './usual-props';
 import { Writer } from './writer';
 import * as thisCheckout from '../../../../src';
@@ -141,7 +142,7 @@ export class Trial {
       if (this.defaults) this.library.PlatformDefaults.of(chart).add(this.defaults);
       const props = withBucketOf(this.library, { ...this.props, ...change });
       const server = this.driver.declare(chart, this.driver.name, props, this.library);
-      if (this.library === thisCheckout) acceptUntestedBackups(server);
+      if (isThisCheckout(this.library)) acceptUntestedBackups(server);
       server.connect(this.writer.declare(chart));
       if (this.podFile) server.workload.addPodFile(this.podFile.path, this.podFile.template, { literals: [] });
       if (this.peersFile) {

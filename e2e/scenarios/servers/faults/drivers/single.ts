@@ -1,5 +1,5 @@
-import * as thisCheckout from '../../../../../src';
 import { faultsOf } from '../faults';
+import { isThisCheckout } from '../this-checkout';
 import type { Driver } from '../trial';
 
 const NO_OTHER_MEMBER = 'there is no other member';
@@ -48,7 +48,7 @@ export function withOneMember(driver: Driver): Driver {
     faults: faultsOf(driver).map((fault) => ({ ...fault, title: TITLES[fault.name] ?? fault.title })),
     declare: (chart, name, props, library) => {
       // Releases before 0.5.0 reject a single member without `disruption`.
-      const disruption = library === thisCheckout ? props.disruption : library.Disruption.allowOutage('a test');
+      const disruption = isThisCheckout(library) ? props.disruption : library.Disruption.allowOutage('a test');
       return driver.declare(chart, name, { ...props, disruption }, library);
     },
   };
