@@ -18,6 +18,7 @@ import { spreadOverNodes } from '../isolation-faults';
 import { migration, switchSecurity } from '../migration';
 import { namespaceCopy } from '../namespace-copy';
 import { renew } from '../renewal';
+import { isThisCheckout } from '../this-checkout';
 import { type Driver, type Fault, PATIENCE, type Trial } from '../trial';
 
 const EARLIER_VERSION = '4.3.0';
@@ -143,7 +144,7 @@ async function rejoinWithOlderDisk(trial: Trial, ordinal: number): Promise<void>
 async function letCopyReadNodes(copy: Trial, original: Trial): Promise<void> {
   const { client, namespace } = copy.context;
   // Earlier releases do not explain the refusal.
-  if (original.library === copy.library) {
+  if (isThisCheckout(original.library)) {
     await copy.until('the copy to say that it cannot read its node', async () =>
       (await copy.log(copy.podName())).includes(`this pod in the namespace ${namespace} read its node`),
     );
