@@ -1,12 +1,11 @@
 import { strictEqual } from 'assert';
-import { join } from 'path';
 import { runningContainersOf } from '../../harness/cluster/node/ctr';
 import { LostNode } from '../../harness/cluster/node/lost-node';
 import { isReady } from '../../harness/control-plane/pod-status';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { BUSYBOX } from '../../harness/images/library';
 import { Context } from '../runner/context';
-import { nodeFolder } from '../runner/our-cluster';
+import { containerdOf, nodeFolder } from '../runner/our-cluster';
 import { Scenario } from '../runner/scenario';
 import { RESTRICTED } from '../support/client-pod';
 import { LiveSet } from '../support/live-set';
@@ -42,10 +41,9 @@ export const nodeLost: Scenario = {
     await context.client.create(deployment(context.namespace, node));
     const [loose] = await running(context, (pod) => pod.spec.nodeName === node);
 
-    const folder = nodeFolder(node);
-    const runs = () => runningContainersOf(join(folder, 'containerd.sock'), before.uid);
+    const runs = () => runningContainersOf(containerdOf(node), before.uid);
     strictEqual((await runs()).length, 2, 'a pod is its pause container and one more');
-    const lost = new LostNode(folder);
+    const lost = new LostNode(nodeFolder(node));
     const start = performance.now();
     const since = () => (performance.now() - start) / 1000;
     context.atEnd(() => back(context, node, lost));

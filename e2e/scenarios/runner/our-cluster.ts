@@ -14,3 +14,8 @@ export function ourCluster(): ClusterState | undefined {
 export function nodeFolder(node: string): string {
   return join(dirname(ourCluster()!.kubeconfig), node);
 }
+
+/** The socket of the containerd of a node of our own cluster. */
+export function containerdOf(node: string): string {
+  return join(nodeFolder(node), 'containerd.sock');
+}

@@ -1,6 +1,5 @@
 import { ok } from 'assert';
 import { writeFileSync } from 'fs';
-import { join } from 'path';
 import { text } from 'stream/consumers';
 import { setTimeout } from 'timers/promises';
 import { Yaml } from 'cdk8s';
@@ -20,7 +19,7 @@ import { PrivateFolder } from '../../../harness/process/private-folder';
 import { bucketOf } from '../../../package/release/released-bucket';
 import type { Library } from '../../../package/release/released-sources';
 import { Context, Rendered } from '../../runner/context';
-import { nodeFolder } from '../../runner/our-cluster';
+import { containerdOf } from '../../runner/our-cluster';
 import { LiveSet } from '../../support/live-set';
 import { cordon } from '../../support/nodes';
 import { Pod } from '../../support/pod';
@@ -239,7 +238,7 @@ export class Trial {
 
   /** Sends a signal to all processes of a pod. */
   public signal({ node, uid }: Pod, signal: NodeJS.Signals): Promise<void> {
-    return signalContainersOf(join(nodeFolder(node), 'containerd.sock'), uid, signal);
+    return signalContainersOf(containerdOf(node), uid, signal);
   }
 
   /** Keeps a fault in place for so many seconds. The time until writes resume counts from its end. */

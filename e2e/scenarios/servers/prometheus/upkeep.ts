@@ -1,11 +1,10 @@
 import { deepStrictEqual, match } from 'assert';
-import { join } from 'path';
 import { Duration, Size } from 'cdk8s';
 import { ask, prometheusImage, query, valuesAt } from './prometheus';
 import { Prometheus } from '../../../../src';
 import { signalContainersOf } from '../../../harness/cluster/node/ctr';
 import { Context } from '../../runner/context';
-import { nodeFolder } from '../../runner/our-cluster';
+import { containerdOf } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
 import { startRendered } from '../../support/example';
 import { LiveSet } from '../../support/live-set';
@@ -67,9 +66,7 @@ export const prometheusUpkeep: Scenario = {
 /** Kills the processes of all replicas, and waits until they are ready again. */
 export async function killAll(context: Context, set: LiveSet): Promise<void> {
   const killed = await set.pods();
-  await Promise.all(
-    killed.map(({ node, uid }) => signalContainersOf(join(nodeFolder(node), 'containerd.sock'), uid, 'SIGKILL')),
-  );
+  await Promise.all(killed.map(({ node, uid }) => signalContainersOf(containerdOf(node), uid, 'SIGKILL')));
   await context.until(
     'both to restart',
     240,
@@ -86,8 +83,7 @@ export async function killAll(context: Context, set: LiveSet): Promise<void> {
 export async function restoreSecondReplica(context: Context, set: LiveSet, time: number): Promise<void> {
   const page = new PageSteps(context, 'prometheus.md');
   const second = await set.pod(1);
-  await context.client.delete(context.path(`persistentvolumeclaims/data-${second.name}`));
-  await set.remove(second);
+  await set.loseDisk(second);
   await set.whenReplaced(second, 240);
   deepStrictEqual(await valuesAt(context, second.name, time), []);
   await page.run('backup');

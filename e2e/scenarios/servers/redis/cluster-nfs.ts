@@ -1,11 +1,10 @@
 import { deepStrictEqual, match, notStrictEqual, strictEqual } from 'assert';
-import { join } from 'path';
 import { clusterImage, everyShard, growAndShrink } from './cluster';
 import { info, redis } from './redis';
 import { RedisClusterNfsChart } from '../../../../examples/redis-cluster-nfs/main';
 import { signalContainersOf } from '../../../harness/cluster/node/ctr';
 import { Context } from '../../runner/context';
-import { nodeFolder } from '../../runner/our-cluster';
+import { containerdOf } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
 import { showDrain } from '../../support/columns';
 import { example, startExample } from '../../support/example';
@@ -74,9 +73,7 @@ async function killAll(context: Context, set: LiveSet): Promise<void> {
   const pods = await set.whenComplete();
   const runId = async (pod: string) => (await info(context, pod, 'server')).run_id;
   const before = await Promise.all(pods.map(({ name }) => runId(name)));
-  await Promise.all(
-    pods.map(({ node, uid }) => signalContainersOf(join(nodeFolder(node), 'containerd.sock'), uid, 'SIGKILL')),
-  );
+  await Promise.all(pods.map(({ node, uid }) => signalContainersOf(containerdOf(node), uid, 'SIGKILL')));
   for (const { name, ordinal } of pods) {
     await context.eventually(`${name} to run again`, async () => notStrictEqual(await runId(name), before[ordinal]));
   }
