@@ -81,7 +81,7 @@ describe('a Postgres tag that names no Linux distribution', () => {
 
 describe('a release line that is newer than the tested ones', () => {
   const STEPS: Array<[ServerName, string, string, string]> = [
-    ['Prometheus', '3.17.0', '3.18.0', 'Prometheus 3.18'],
+    ['Prometheus', '3.17.1', '3.18.0', 'Prometheus 3.18'],
     ['Kafka', '4.4.0', '4.5.0', 'Kafka 4.5'],
     ['Redis', '8.8.0', '9.0.0', 'Redis 9.0'],
     ['Redis', '8.8.6', '8.12.2', 'Redis 8.12'],
@@ -139,9 +139,9 @@ describe('a release line that is newer than the tested ones', () => {
     expect(hazardsOf(name, to, from)).toEqual([expect.stringContaining(`would have to open data written by ${to}`)]);
   });
 
-  test('upgrading Prometheus from 3.13.7 to the tested 3.17.0 gets no warning and no hazard', () => {
-    expect(warningsOf('Prometheus', { version: '3.17.0' })).toEqual([]);
-    expect(hazardsOf('Prometheus', '3.13.7', '3.17.0')).toEqual([]);
+  test('upgrading Prometheus from 3.13.7 to the tested 3.17.1 gets no warning and no hazard', () => {
+    expect(warningsOf('Prometheus', { version: '3.17.1' })).toEqual([]);
+    expect(hazardsOf('Prometheus', '3.13.7', '3.17.1')).toEqual([]);
   });
 
   test('diff stops the upgrade of Etcd to 3.7 from an early patch release, or with a setting that 3.7 has removed', () => {

@@ -87,11 +87,11 @@ export const PROMETHEUS: GoProgram = {
   // The tests only use DNS discovery. The cloud providers' clients take longer to compile than all the rest.
   tags: ['remove_all_sd', 'enable_dns_sd'],
 };
-/** Prometheus 3.17.0, the newest release line. */
+/** Prometheus 3.17.1, the newest release line. */
 export const NEXT_PROMETHEUS: GoProgram = {
   ...PROMETHEUS,
   module: 'e2e/harness/go/prometheus-next',
-  variables: { 'github.com/prometheus/common/version.Version': '3.17.0' },
+  variables: { 'github.com/prometheus/common/version.Version': '3.17.1' },
 };
 export const CONFIG_RELOADER_VERSION = '0.93.0';
 

@@ -9,7 +9,7 @@ import { Scenario } from '../../runner/scenario';
 import { showUpdate } from '../../support/columns';
 import { startRendered } from '../../support/example';
 
-const [FROM, TO] = ['3.13.2', '3.17.0'];
+const [FROM, TO] = ['3.13.2', '3.17.1'];
 const PODS = ['prometheus-0', 'prometheus-1'];
 const PROPS = {
   workload: { acknowledge: { 'server-port-open': 'a test' } },
