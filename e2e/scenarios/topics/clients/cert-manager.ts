@@ -95,7 +95,9 @@ async function followGuide(context: Context): Promise<void> {
 
   const fixture = new ClientFixture(context);
   await fixture.whenPrints('shop', psql('CREATE TABLE orders (); SELECT 1'), '1');
-  const underWrongName = await fixture.inClient('shop', `PGHOST="$PGHOST." ${psql('SELECT 1')}`);
+  // The final dot leads to the same Service, but the certificate lacks this spelling.
+  const wrongName = `db-primary.${context.namespace}.svc.cluster.local.`;
+  const underWrongName = await fixture.inClient('shop', `PGHOST=${wrongName} ${psql('SELECT 1')}`);
   match(underWrongName, /does not match host name/);
   strictEqual(await daysOfCertificate(context), 90);
   const [member, firstCa] = [await fixture.member(), await secretValue(context, 'db-tls', 'ca.crt')];
