@@ -22,6 +22,9 @@ import { S3Server, s3Images } from '../../support/s3';
 
 export const PAGE = '../guides/backups.md';
 
+const HASH_OF_NOTE = /^[a-z][0-9a-f]{15}(?=\.)/;
+const TIME_AND_CLUSTER_OF_NOTE = /-\d{8}T\d{6}Z-[0-9a-f]{8}$/;
+
 export type Props = Partial<Omit<SubjectProps, 'backup'>> & { readonly backup?: Partial<BackupOptions> };
 
 /**
@@ -232,9 +235,10 @@ export class BackupFixture {
     return runCronJob(this.context, `${NAME}-${cronJob}`);
   }
 
-  /** The files in this server's folder of the bucket. */
-  public files(): Promise<string[]> {
-    return this.s3.files(this.folder);
+  /** The files in this server's folder of the bucket. A note has `HASH` for its hash, and lacks its time and its cluster. */
+  public async files(): Promise<string[]> {
+    const names = await this.s3.files(this.folder);
+    return names.map((name) => name.replace(HASH_OF_NOTE, 'HASH').replace(TIME_AND_CLUSTER_OF_NOTE, ''));
   }
 
   /** Waits until the restore pod's download log matches the pattern, and returns the log. */

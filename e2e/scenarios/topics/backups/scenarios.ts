@@ -42,7 +42,9 @@ function roundTrip(id: string, subject: Subject, replicas = 1): Scenario {
     await fixture.write('second');
     const second = await fixture.backUp();
     strictEqual(originOf(second), originOf(first));
-    deepStrictEqual(await fixture.files(), subject.trialSays ? [first, `${first}.verified`, second] : [second]);
+    // etcd has no trial restore that would keep the first backup, and writes no notes.
+    const withNotes = [first, `${first}.restored`, `${first}.verified`, second, 'HASH.used'];
+    deepStrictEqual(await fixture.files(), subject === ETCD ? [second] : withNotes);
   });
 }
 
@@ -162,7 +164,8 @@ const twoEnvironments = scenario(
     await dev.assertWords('prod');
     await dev.backUp();
     const ofDev = await dev.backUp();
-    deepStrictEqual([await prod.files(), await dev.files()], [[ofProd], [ofDev]]);
+    const filesOfDev = [ofDev, 'HASH.loaded', 'HASH.used'];
+    deepStrictEqual([await prod.files(), await dev.files()], [[ofProd], filesOfDev]);
 
     // Fake the backup that the same namespace in another cluster would write, because this test has only one cluster.
     const ofOtherCluster = ofProd.replace(/-[0-9a-f]{8}\.rdb$/, '-0123abcd.rdb');
@@ -171,7 +174,7 @@ const twoEnvironments = scenario(
       `rclone copyto ${folder}/${ofProd} ${folder}/${ofOtherCluster}; echo mine | rclone rcat ${folder}/readme.txt`,
     );
     const newer = await prod.backUp();
-    deepStrictEqual([await prod.files(), await dev.files()], [[ofOtherCluster, newer, 'readme.txt'], [ofDev]]);
+    deepStrictEqual([await prod.files(), await dev.files()], [[ofOtherCluster, newer, 'readme.txt'], filesOfDev]);
   },
 );
 
@@ -206,7 +209,9 @@ const outage = scenario(
     });
     await fixture.start();
     await fixture.assertWords('first');
-    deepStrictEqual(await fixture.files(), [good, `${good}.verified`]);
+    await context.eventually('the notes of the restore', async () =>
+      deepStrictEqual(await fixture.files(), [good, `${good}.restored`, `${good}.verified`, 'HASH.used']),
+    );
   },
 );
 
