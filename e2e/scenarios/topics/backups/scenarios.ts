@@ -6,7 +6,7 @@ import { flatMemory } from './memory';
 import { RECOVERY } from './recovery';
 import { SECOND_ATTEMPTS } from './second-attempt';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
-import { Credentials, Postgres, RestoreSource } from '../../../../src';
+import { Credentials, Postgres, RestoreSource, WhenEmpty } from '../../../../src';
 import { isGone } from '../../../harness/control-plane/api-error';
 import { Scenario } from '../../runner/scenario';
 import { filledIn, pageBlock } from '../../servers/faults/page-commands';
@@ -71,7 +71,7 @@ const unrestorable = scenario(
     const mend = pageBlock('../reference/backups-and-restores.md', 'mend');
     await s3.shell(`cd /tmp\n${filledIn(mend, fixture.context.namespace, values)}`);
     await fixture.loseNamespace();
-    await fixture.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: 'mended.sql.gz' }) });
+    await fixture.start({ backup: { whenEmpty: WhenEmpty.restoreBackup({ file: 'mended.sql.gz' }) } });
     await fixture.assertWords('first', 'second');
   },
 );
@@ -98,7 +98,7 @@ const recreatedEmpty = scenario(
     const good = await fixture.backUp();
 
     await fixture.loseNamespace();
-    await fixture.start();
+    await fixture.start({ backup: { whenEmpty: WhenEmpty.startEmpty() } });
     await fixture.backUp();
     const empty = await fixture.backUp();
     notStrictEqual(originOf(empty), originOf(good));
@@ -106,14 +106,17 @@ const recreatedEmpty = scenario(
     await restoreBeside(fixture, RestoreSource.fromBucket(s3.bucket(), { server: NAME, file: good }));
 
     await fixture.loseNamespace();
-    await fixture.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
+    await fixture.apply({ backup: { whenEmpty: undefined }, restoreFrom: RestoreSource.fromBucket(s3.bucket()) });
     await fixture.whenDownloadSays(/The newest of each are:\n.*\n.*\n/);
     match(
       await fixture.runPage('restore-log', '../guides/recovery.md'),
       new RegExp(`${good} \\(\\d+ bytes\\)\n${empty} `),
     );
     strictEqual(await fixture.isReady(), false);
-    await fixture.start({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: good }) });
+    await fixture.apply({ restoreFrom: RestoreSource.fromBucket(s3.bucket(), { file: good }) });
+    // The named file is older than the empty backup, so the server asks whether that is meant.
+    await fixture.whenServerSays(/To load restoreFrom anyway, set restoreAttempt: 2\./);
+    await fixture.start({ restoreAttempt: 2 });
     await fixture.assertWords('first');
   },
 );
