@@ -235,7 +235,10 @@ export class BackupFixture {
     return runCronJob(this.context, `${NAME}-${cronJob}`);
   }
 
-  /** The files in this server's folder of the bucket. A note has `HASH` for its hash, and lacks its time and its cluster. */
+  /**
+   * The files in this server's folder of the bucket. The names of notes differ between runs, so their hash is replaced by
+   * `HASH`, and their time and cluster ID are removed.
+   */
   public async files(): Promise<string[]> {
     const names = await this.s3.files(this.folder);
     return names.map((name) => name.replace(HASH_OF_NOTE, 'HASH').replace(TIME_AND_CLUSTER_OF_NOTE, ''));
