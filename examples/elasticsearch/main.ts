@@ -1,7 +1,7 @@
 import { App, Chart, ChartProps, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
-import { Members, StatefulWorkload } from 'cdk8s-stateful';
+import { Members, Spread, StatefulWorkload } from 'cdk8s-stateful';
 
 const HOME = '/usr/share/elasticsearch';
 
@@ -20,6 +20,8 @@ export class ElasticsearchChart extends Chart {
       replicas: 3,
       // By default, each shard of an index has one replica.
       members: Members.quorum({ bootstrapTogether: true, bootstrapSize: 3, copies: 2 }),
+      // This accepts that two pods can share a node. With local disks, call scheduling.spread() instead.
+      spread: Spread.soft(),
       runAs: 1000,
       terminationGracePeriod: Duration.minutes(3),
     }));

@@ -43,7 +43,8 @@ export class GarageChart extends Chart {
     const workload = (this.workload = new StatefulWorkload(this, 'garage', {
       replicas: 3,
       runAs: 1000,
-      members: Members.quorum({ bootstrapTogether: true, copies: COPIES }),
+      // Garage acknowledges a write when two of its three copies exist.
+      members: Members.quorum({ bootstrapTogether: true, copies: 2 }),
       spread: Spread.perHost(),
     }));
     // Garage remembers the IP addresses of its peers, so each node announces a Service, whose address never changes.

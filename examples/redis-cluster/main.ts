@@ -10,7 +10,8 @@ export function addRedisCluster(chart: Chart, replicas: number, storageClassName
   const workload = new StatefulWorkload(chart, 'redis-app', {
     replicas,
     headlessService: { name: 'redis-service' },
-    members: Members.sharded({ copies: 2, bootstrapTogether: true, bootstrapSize: 6 }),
+    // A master acknowledges a write before its replica has it.
+    members: Members.sharded({ copies: 1, bootstrapTogether: true, bootstrapSize: 6 }),
     runAs: 999,
   });
 

@@ -256,6 +256,9 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   /**
    * How the pods are spread across nodes and zones (`topologySpreadConstraints`).
    *
+   * A workload with PVCs and two or more `copies` must state this, unless `scheduling.spread()` requires a node for
+   * each pod.
+   *
    * @default - Spread.soft() for more than one pod; none with PodDefaults.none()
    */
   readonly spread?: Spread;

@@ -7,12 +7,14 @@ import {
   ManifestDiff,
   Members,
   PodDisruptionBudget,
+  Spread,
   type StatefulWorkloadProps,
   UpdatePolicy,
 } from '../../src';
-import { SCALED_ELSEWHERE, chart, db, mistakes, refusal, rendered, ruleIds, set, yaml } from '../support';
+import { SCALED_ELSEWHERE, chart, db as plainDb, mistakes, refusal, rendered, ruleIds, set, yaml } from '../support';
 
 const COPIES = 'cdk8s-stateful.dev/copies';
+const db = (props: StatefulWorkloadProps) => plainDb({ spread: Spread.soft(), ...props });
 const sharded = (copies: number, props: StatefulWorkloadProps = {}) =>
   db({ replicas: 5, members: Members.sharded({ copies }), ...props });
 

@@ -387,7 +387,7 @@ describe('the StatefulSet', () => {
   });
 
   test('limits a pod anti-affinity to the namespaces that it names, without an empty namespaceSelector', () => {
-    const { chart: scope, workload } = db();
+    const { chart: scope, workload } = db({ spread: Spread.none() });
     const others = kplus.Pods.select(scope, 'others', {
       labels: { a: 'b' },
       namespaces: kplus.Namespaces.select(scope, 'ns', { names: ['prod'] }),
@@ -487,6 +487,7 @@ describe('the pod defaults of a StatefulWorkload', () => {
     const workload = new StatefulWorkload(scope, 'db', { replicas: 3 });
     workload.addContainer({ image: 'example/db:1', portNumber: 5432 });
     expect(pod(scope)).toEqual({
+      affinity: { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [expect.anything()] } },
       automountServiceAccountToken: false,
       enableServiceLinks: false,
       containers: [

@@ -4,7 +4,10 @@ import type { Chart } from 'cdk8s';
 import type { Library } from './released-sources';
 
 /** The edits that the changelog tells users of the last release to make, as far as its examples need them. */
-const EDITS: ReadonlyArray<readonly [pattern: RegExp, replacement: string]> = [];
+const EDITS: ReadonlyArray<readonly [pattern: RegExp, replacement: string]> = [
+  // A workload with several copies must say whether its pods may share a node.
+  [/members: Members\.\w+\(\{[^}]*copies: 2\b.*\n/, "$&spread: require('cdk8s-stateful').Spread.soft(),\n"],
+];
 
 /** The errors that a program of the last release can get. The changelog says how to mend or to acknowledge them. */
 const NEW_ERRORS: readonly string[] = [];

@@ -56,6 +56,16 @@ spec:
         app.kubernetes.io/instance: es
         app.kubernetes.io/name: es
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/instance: es
+                    app.kubernetes.io/name: es
+                topologyKey: kubernetes.io/hostname
+              weight: 100
       automountServiceAccountToken: false
       containers:
         - env:

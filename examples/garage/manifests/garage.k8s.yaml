@@ -176,7 +176,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-stateful.dev/bootstrap: together, 3
-    cdk8s-stateful.dev/copies: "3"
+    cdk8s-stateful.dev/copies: "2"
     cdk8s-stateful.dev/ignore: "parallel-update-drops-quorum: the members bootstrap together, which needs Parallel"
     cdk8s-stateful.dev/members: quorum
   labels:

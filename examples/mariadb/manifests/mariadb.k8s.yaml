@@ -43,6 +43,16 @@ spec:
         app.kubernetes.io/instance: mariadb
         app.kubernetes.io/name: mariadb
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/instance: mariadb
+                    app.kubernetes.io/name: mariadb
+                topologyKey: kubernetes.io/hostname
+              weight: 100
       automountServiceAccountToken: false
       containers:
         - args:

@@ -86,6 +86,16 @@ spec:
         app.kubernetes.io/name: prometheus
         cdk8s-stateful.dev/set: prometheus
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: prometheus
+                    cdk8s-stateful.dev/set: prometheus
+                topologyKey: kubernetes.io/hostname
+              weight: 100
       automountServiceAccountToken: false
       containers:
         - args:

@@ -29,7 +29,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-stateful.dev/bootstrap: together, 6
-    cdk8s-stateful.dev/copies: "2"
+    cdk8s-stateful.dev/copies: "1"
   labels:
     app.kubernetes.io/instance: redis-app
     app.kubernetes.io/managed-by: cdk8s
@@ -50,6 +50,16 @@ spec:
         app.kubernetes.io/instance: redis-app
         app.kubernetes.io/name: redis-app
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/instance: redis-app
+                    app.kubernetes.io/name: redis-app
+                topologyKey: kubernetes.io/hostname
+              weight: 100
       automountServiceAccountToken: false
       containers:
         - args:

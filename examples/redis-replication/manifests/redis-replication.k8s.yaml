@@ -43,6 +43,16 @@ spec:
         app.kubernetes.io/instance: test-redis-pod
         app.kubernetes.io/name: test-redis-pod
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/instance: test-redis-pod
+                    app.kubernetes.io/name: test-redis-pod
+                topologyKey: kubernetes.io/hostname
+              weight: 100
       automountServiceAccountToken: false
       containers:
         - args:

@@ -44,6 +44,16 @@ spec:
         app.kubernetes.io/instance: web
         app.kubernetes.io/name: web
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - podAffinityTerm:
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/instance: web
+                    app.kubernetes.io/name: web
+                topologyKey: kubernetes.io/hostname
+              weight: 100
       automountServiceAccountToken: false
       containers:
         - env:

@@ -39,9 +39,10 @@ export interface MembersOptions {
 /** Options for `Members.quorum`. */
 export interface QuorumOptions extends MembersOptions {
   /**
-   * How many pods have a copy of each item, if the members also hold shards, as in Elasticsearch and Garage.
+   * How many pods have a copy of an item when the server acknowledges its write, if the members also hold shards, as
+   * in Elasticsearch and Garage.
    *
-   * The limits of `Members.sharded` then apply in addition to those of the quorum.
+   * Count them as for `Members.sharded`, whose limits then apply in addition to those of the quorum.
    *
    * @default - every member has all the data
    */
@@ -51,10 +52,13 @@ export interface QuorumOptions extends MembersOptions {
 /** Options for `Members.sharded`. */
 export interface ShardedOptions extends MembersOptions {
   /**
-   * How many pods have a copy of each item. Must be an integer of at least 1.
+   * How many pods have a copy of an item when the server acknowledges its write. Must be an integer of at least 1.
    *
-   * Count the original too, so write 2 for one primary shard with one replica. If some items have fewer copies than
-   * others, write the lowest number. This describes the server's own setting, and does not change it.
+   * This can be less than the replication factor: with a factor of 2, Thanos acknowledges the first copy, so write 1.
+   * Count the original too. If some items have fewer copies than others, write the lowest number. This describes the
+   * server, and does not change it. Test it with `rehearse --hard`.
+   *
+   * With PVCs and two or more copies, you must also choose whether the pods may share a node (see `spread`).
    */
   readonly copies: number;
 }

@@ -11,7 +11,7 @@ import { ContainerToRender, podSpec } from './pod-template';
 import { ServicePort, publishedPorts } from './ports';
 import { podSecurity, statesCapabilities } from './security-context';
 import { Spread } from './spread';
-import { spreadConstraints } from './spread-spec';
+import { preferringOwnNodes, spreadConstraints } from './spread-spec';
 import { buildAndCollectProblems, withoutLimits } from './tolerant-container';
 import { append } from '../../model/values/collections';
 import { keptByArgoCd } from '../claims/claim-spec';
@@ -189,6 +189,8 @@ export class DeclaredPod {
     const json = inApiSpelling(this.rendered());
     const several = owner.replicas > 1 || owner.hasAutoscaler;
     const spread = props.spread ?? (hasDefaults && several ? Spread.soft() : Spread.none());
+    const selector = labelSelector(owner);
+    const own = { selector, namespace: owner.metadata.namespace };
     return podSpec({
       json,
       props,
@@ -202,8 +204,9 @@ export class DeclaredPod {
       containers: this.inputs(owner.containers, json.containers),
       initContainers: this.inputs(owner.initContainers, json.initContainers),
       enableServiceLinks: props.enableServiceLinks ?? (hasDefaults ? false : undefined),
-      topologySpreadConstraints: spreadConstraints(spread._constraints, labelSelector(owner)),
+      topologySpreadConstraints: spreadConstraints(spread._constraints, selector),
       fields: withoutUndefined<Partial<kube.PodSpec>>({
+        affinity: spread._prefersOwnNodes ? preferringOwnNodes(json.affinity, own) : undefined,
         priorityClassName: props.priorityClassName,
         nodeSelector: props.nodeSelector,
         runtimeClassName: props.runtimeClassName,

@@ -21,7 +21,7 @@ export class PodDefaults {
    * - `automountServiceAccountToken: false` and `enableServiceLinks: false`.
    * - The environment variables `POD_NAME` and, in Kubernetes 1.28 and later, `POD_ORDINAL`.
    * - The labels `app.kubernetes.io/name` and `app.kubernetes.io/instance`.
-   * - Topology spread constraints that spread the pods across nodes and zones where possible.
+   * - `Spread.soft()`, which spreads the pods across nodes and zones where possible.
    */
   public static recommended(): PodDefaults {
     return new PodDefaults('restricted');

@@ -50,16 +50,23 @@ export class Spread {
   /** The node label that contains the zone. Use it to spread pods across zones. */
   public static readonly ZONE = 'topology.kubernetes.io/zone';
 
-  /** Spreads the pods across nodes and zones where possible. All pods are still scheduled in a small cluster. */
+  /**
+   * Spreads the pods across nodes and zones where possible. All pods are still scheduled in a small cluster.
+   *
+   * The scheduler ignores spread constraints on nodes without a zone label, so this also adds a preferred anti-affinity
+   * by host name, unless `scheduling` already says whether these pods share a node.
+   */
   public static soft(): Spread {
-    return Spread.of({ topologyKey: Spread.HOSTNAME }, { topologyKey: Spread.ZONE });
+    const { _constraints } = Spread.of({ topologyKey: Spread.HOSTNAME }, { topologyKey: Spread.ZONE });
+    return new Spread(_constraints, true);
   }
 
   /**
    * Spreads the pods evenly across nodes, so that no node has two more pods than another.
    *
    * A pod that would violate this constraint stays Pending. If there are at least as many nodes as replicas, each pod
-   * gets its own node. The pods are also spread across zones where possible.
+   * gets its own node, and otherwise pods share nodes. To forbid that, use `scheduling.spread()`. The pods are also
+   * spread across zones where possible.
    */
   public static perHost(): Spread {
     return Spread.of(
@@ -90,5 +97,8 @@ export class Spread {
     return new Spread([]);
   }
 
-  private constructor(/** @internal */ public readonly _constraints: readonly SpreadConstraint[]) {}
+  private constructor(
+    /** @internal */ public readonly _constraints: readonly SpreadConstraint[],
+    /** @internal */ public readonly _prefersOwnNodes = false,
+  ) {}
 }

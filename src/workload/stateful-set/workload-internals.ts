@@ -35,6 +35,7 @@ import { PodDefaults } from '../pod/pod-defaults';
 import { podProblems } from '../pod/pod-problems';
 import { Configuration } from '../pod/restart-on-change';
 import { rootWithoutCapabilitiesProblems } from '../pod/root-without-capabilities';
+import { sharedNodeProblems } from '../pod/shared-nodes';
 import { unknownUserProblems } from '../pod/unknown-user';
 import { type AcceptedProps, NamespaceToken } from '../props/accepted-props';
 import { emptyEntries } from '../props/entries-without-value';
@@ -282,6 +283,7 @@ export class WorkloadInternals {
       ...(hasDefaultToken && !needsNoApi ? unusableRoleProblems(set) : []),
       ...(use.needsShell ? unexpandedInPod(set) : []),
       ...ownNameProblems(set, use),
+      ...sharedNodeProblems(set, props, this.pod.claimNames.length > 0),
       ...this.services.unstatedMeshProblems(set, view),
       ...(level === 'restricted' && !props._ofServer
         ? missingFsGroupProblems(set, this.declaration.target, isShared)

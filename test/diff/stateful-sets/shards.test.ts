@@ -1,6 +1,6 @@
 import { spawnSync } from 'child_process';
 import { stringify } from 'yaml';
-import { Members } from '../../../src';
+import { Members, Spread } from '../../../src';
 import { Texts } from '../../../src/check/engine/input/texts';
 import { CHANGE_REPORTS, compareTexts } from '../../../src/diff/pipeline';
 import { testOnLinux } from '../../on-linux';
@@ -112,7 +112,11 @@ describe('a scale-down of pods with shards', () => {
 
   test('lifts the protection from deletion only for the PVCs of the removed pods', () => {
     const [old, next] = [4, 3].map((replicas) =>
-      Object.values(rendered(db({ replicas, members: Members.sharded({ copies: 2 }), preventDeletion: true }).chart)),
+      Object.values(
+        rendered(
+          db({ replicas, members: Members.sharded({ copies: 2 }), spread: Spread.soft(), preventDeletion: true }).chart,
+        ),
+      ),
     );
     expect(compared(old, next).procedures[0].steps.at(-1)!.command).toContain(
       'has_all_copies && for object in $(kubectl get pvc data-db-3 -n prod --ignore-not-found -o name); do ' +

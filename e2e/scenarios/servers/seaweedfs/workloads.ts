@@ -1,7 +1,7 @@
 // SeaweedFS as a user declares it: masters that form a quorum, and volume servers that hold shards.
 import { Chart, Duration, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Members, PeerSelection, StatefulWorkload } from '../../../../src';
+import { Members, PeerSelection, Spread, StatefulWorkload } from '../../../../src';
 
 export const SEAWEEDFS = 'chrislusf/seaweedfs:4.18';
 
@@ -54,7 +54,7 @@ export function addMasters(
 
 export function addVolumeServers(chart: Chart, replicas: number, masters: StatefulWorkload): StatefulWorkload {
   const members = Members.sharded({ copies: 2 });
-  const servers = new StatefulWorkload(chart, 'volume', { ...COMMON, replicas, members });
+  const servers = new StatefulWorkload(chart, 'volume', { ...COMMON, replicas, members, spread: Spread.soft() });
   const container = servers.addContainer({
     image: SEAWEEDFS,
     command: ['weed', 'volume'],
