@@ -1,5 +1,4 @@
 import { Scenario } from './scenario';
-import { PLACES } from '../../harness/corpus/places';
 
 export interface Choice {
   /** Words separated by commas. A scenario is chosen if its name contains one of the words. */
@@ -35,11 +34,10 @@ export function choose(
     );
   }
   const named = candidates.filter(({ name }) => words.some((word) => name.includes(word)));
-  const whyNot = ({ slow = false, disturbs = false, ours: needsOurs = false, corpus }: Scenario) => {
+  const whyNot = ({ slow = false, disturbs = false, ours: needsOurs = false }: Scenario) => {
     if (needsOurs && !ours) return 'it stops or changes a node, which is done on our own cluster alone';
     if (disturbs && !ours && !all) return 'it disturbs others of this cluster; --all runs it';
-    if (slow && only === undefined && !all) return 'it is slow; --all runs it';
-    return corpus && !PLACES.hasCorpusFolder(corpus) ? 'it reads files that are not published' : undefined;
+    return slow && only === undefined && !all ? 'it is slow; --all runs it' : undefined;
   };
   return {
     scenarios: named.filter((each) => whyNot(each) === undefined),

@@ -83,12 +83,6 @@ export interface Scenario {
    * @default false
    */
   readonly changesDns?: boolean;
-  /**
-   * The folder of the corpus that the scenario reads. It is not published, so the scenario is skipped without it.
-   *
-   * @default - none
-   */
-  readonly corpus?: string;
   /** Throws if an assertion fails. */
   run(context: Context): Promise<void>;
 }

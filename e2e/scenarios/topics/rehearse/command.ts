@@ -28,7 +28,7 @@ function members(options: MemberOptions, fields: Record<string, unknown> = {}) {
 const rehearseData: Scenario = {
   name: 'rehearse-data',
   description:
-    '`rehearse` passes a server that keeps its words on the PVC, and fails one that does not, one whose members do not share them, and a reading command that always succeeds',
+    '`rehearse` passes a server that keeps its words on the PVC, and fails one that does not, one whose members do not share them, one that accepts no write, and a reading command that always succeeds',
   slow: true,
   run: async (context) => {
     const stage = await Stage.of(context);
@@ -48,6 +48,12 @@ const rehearseData: Scenario = {
     match(echoed!.message, /^does not print the word/);
 
     const pair = stage.synth('pair.yaml', members({ replicas: 2 }));
+    const { failure: refused } = await stage.report(1, [pair, '--write=false', '--read=true', '--timeout=75']);
+    strictEqual(
+      `${refused!.step}: ${refused!.message}`,
+      'start: fails the command of --write, and so does every other pod',
+    );
+
     const { failure: unshared } = await stage.report(1, [pair, ...wordsIn(DATA), '--timeout=75']);
     deepStrictEqual([unshared!.step, unshared!.object!.name], ['start', 'member-1']);
     match(unshared!.message, /^does not print the word/);

@@ -1,28 +1,27 @@
 // Tries the command `rehearse` with real servers.
-import { deepStrictEqual, match, strictEqual } from 'assert';
+import { deepStrictEqual, match } from 'assert';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { Chart, Size } from 'cdk8s';
-import { consulImage, nomadImage, seaweedImage } from './images';
+import * as kplus from 'cdk8s-plus-28';
+import { consulImage, nomadImage } from './images';
 import { ALL_PASSED, Stage, resultsOf } from './stage';
 import { Credentials, Postgres, RestoreSource } from '../../../../src';
 import { REHEARSE_SCRIPT } from '../../../../src/cli/templates/workload';
 import { BUSYBOX } from '../../../../src/servers/private/definition/containers';
 import { goBinary } from '../../../harness/build/go-binary';
+import { declarePeerExample, peerExample, withPodAddresses } from '../../../harness/build/peer-guide';
 import { KUBE_ROUTER } from '../../../harness/build/programs';
 import { readmeProgram } from '../../../harness/build/readme-program';
-import { PLACES } from '../../../harness/corpus/places';
-import { busybox, staticBusybox } from '../../../harness/images/library';
+import { busybox } from '../../../harness/images/library';
 import { ENFORCER_PACKAGES, Enforcer } from '../../../servers/network-policies/enforcer';
 import { PACKAGES as ALERTMANAGER_PACKAGES, alertmanagerImage } from '../../core/readme-app';
 import { Context } from '../../runner/context';
 import { ourCluster } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
-import { CURL_PACKAGES, curlImage } from '../../support/curl';
 import { LEAP_DAY } from '../../support/leap-day';
 
-const CORPUS = 'core-5';
 const GUIDE = resolve(__dirname, '../../../../docs/guides/rehearsing.md');
 
 const rehearseReadme: Scenario = {
@@ -111,59 +110,43 @@ const rehearseBackupClaim: Scenario = {
   },
 };
 
-/** Synthesizes the first or the final version of a program that was written from the manual alone. */
-function fieldProgram(stage: Stage, version: 'first' | 'final', server: string): string {
-  const program = readFileSync(PLACES.corpusPath(CORPUS, version, `${server}.ts`), 'utf8')
-    .replace(`namespace: '${server}'`, "namespace: 'prod'")
-    .replace(/export class \w+/, 'export class MyChart');
-  return stage.synthProgram(`${version}.yaml`, program);
-}
-
 async function passesEveryRound(context: Context, stage: Stage, args: readonly string[]): Promise<void> {
   for (let round = 0; round < context.rounds; round++) {
     deepStrictEqual(resultsOf(await stage.report(0, args)), ALL_PASSED);
   }
 }
 
-const NOMAD_TOKEN = '5d0c9a3e-7b1f-4e62-9a44-0c8f1d2b6e77';
-
 const rehearseNomad: Scenario = {
   name: 'rehearse-nomad',
   description:
-    '`rehearse` fails a Nomad that stores the IP addresses of its pods at a restart, and passes one with peer Services',
+    "`rehearse` fails a Nomad that stores the IP addresses of its pods at a restart, and passes the guide's Nomad with peer Services",
   system: 'Nomad',
-  images: () => [nomadImage(), staticBusybox()],
-  corpus: CORPUS,
+  images: () => [nomadImage()],
   slow: true,
   run: async (context) => {
     const stage = await Stage.of(context);
-    const secret = {
-      apiVersion: 'v1',
-      kind: 'Secret',
-      metadata: { name: 'nomad-token' },
-      stringData: { token: NOMAD_TOKEN },
-    };
-    const wget = `wget -qO- --header 'X-Nomad-Token: ${NOMAD_TOKEN}'`;
+    const synth = (code: string) => stage.synth('app.yaml', (chart) => declarePeerExample(chart, 'nomad', code));
     const args = [
-      `--with=${stage.write('token.json', JSON.stringify(secret))}`,
-      `--write=${wget} --post-data '{"Items":{"v":"1"}}' http://127.0.0.1:4646/v1/var/$WORD`,
-      `--read=${wget} http://127.0.0.1:4646/v1/vars`,
+      `--write=wget -qO- --post-data '{"Items":{"v":"1"}}' http://127.0.0.1:4646/v1/var/$WORD`,
+      '--read=wget -qO- http://127.0.0.1:4646/v1/vars',
     ];
-    const { failure } = await stage.report(1, [fieldProgram(stage, 'first', 'nomad'), ...args, '--timeout=240']);
+    const { failure } = await stage.report(1, [
+      synth(withPodAddresses(peerExample('nomad'))),
+      ...args,
+      '--timeout=240',
+    ]);
     match(failure!.step, /^(delete-first-pod|rolling-restart|stop-and-start)$/);
-    await passesEveryRound(context, stage, [fieldProgram(stage, 'final', 'nomad'), ...args]);
+    await passesEveryRound(context, stage, [synth(peerExample('nomad')), ...args]);
   },
 };
 
 const rehearseConsul: Scenario = {
   name: 'rehearse-consul',
-  description:
-    '`rehearse` fails a Consul that cannot start, and passes a corrected one behind its enforced NetworkPolicy',
+  description: "`rehearse` passes the guide's Consul behind an enforced NetworkPolicy",
   system: 'Consul',
   images: () => [consulImage()],
   packages: ENFORCER_PACKAGES,
   prepare: () => goBinary(KUBE_ROUTER),
-  corpus: CORPUS,
   ours: true,
   slow: true,
   run: async (context) => {
@@ -171,40 +154,13 @@ const rehearseConsul: Scenario = {
     const enforcer = new Enforcer({ kubeconfig: ourCluster()!.kubeconfig, namespace: stage.namespace });
     context.atEnd(() => enforcer.stop());
     await enforcer.whenEnforcing();
+    const app = stage.synth('app.yaml', (chart) => {
+      const clients = [kplus.Pods.select(chart, 'Clients', { labels: { app: 'client' } })];
+      declarePeerExample(chart, 'consul').addNetworkPolicy({ clients, clientPorts: ['http'] });
+    });
     const args = ['--write=consul kv put $WORD 1', "--read=wget -qO- 'http://127.0.0.1:8500/v1/kv/?keys&consistent'"];
-    const { failure } = await stage.report(1, [fieldProgram(stage, 'first', 'consul'), ...args]);
-    deepStrictEqual([failure!.step, failure!.timedOut], ['start', false]);
-    match(failure!.excerpts.flatMap(({ lines }) => lines).join(), /No private IPv4 address found/);
-    await passesEveryRound(context, stage, [fieldProgram(stage, 'final', 'consul'), ...args]);
+    await passesEveryRound(context, stage, [app, ...args]);
     enforcer.check();
-  },
-};
-
-const rehearseSeaweed: Scenario = {
-  name: 'rehearse-seaweedfs',
-  description:
-    'With its commands in an ephemeral container, `rehearse` fails a SeaweedFS that is ready but accepts no write, and passes a corrected one',
-  system: 'SeaweedFS',
-  images: () => [seaweedImage(), curlImage()],
-  packages: CURL_PACKAGES,
-  corpus: CORPUS,
-  slow: true,
-  run: async (context) => {
-    const stage = await Stage.of(context);
-    const [curl, filer] = ['curl -fsS --max-time 20', 'http://127.0.0.1:8888'];
-    const files = `${curl} -H 'Accept: application/json' ${filer}/important/ | grep -o '/important/[a-z][a-z]*'`;
-    const args = [
-      `--image=${curlImage().name}`,
-      // A file of this size is stored in a volume, and not with its name.
-      `--write=yes $WORD | head -n 4000 | ${curl} -X PUT --data-binary @- ${filer}/important/$WORD`,
-      `--read=for file in $(${files}); do ${curl} ${filer}$file | tail -n 1; done`,
-    ];
-    const { failure } = await stage.report(1, [fieldProgram(stage, 'first', 'seaweedfs'), ...args, '--timeout=300']);
-    strictEqual(
-      `${failure!.step}: ${failure!.message}`,
-      'start: fails the command of --write, and so does every other pod',
-    );
-    await passesEveryRound(context, stage, [fieldProgram(stage, 'final', 'seaweedfs'), ...args]);
   },
 };
 
@@ -214,5 +170,4 @@ export const REHEARSED_SERVERS: readonly Scenario[] = [
   rehearseBackupClaim,
   rehearseNomad,
   rehearseConsul,
-  rehearseSeaweed,
 ];

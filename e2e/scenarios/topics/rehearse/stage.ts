@@ -102,15 +102,6 @@ export class Stage {
     return this.write(name, app.synthYaml());
   }
 
-  /** The same for a program that has its own app and namespace. */
-  public synthApp(program: string): string {
-    const asChart = program
-      .replace(/namespace: '[\w-]+'/, "namespace: 'prod'")
-      .replace(/^const app = .*/m, 'export function MyChart(app: App) {')
-      .replace('app.synth();', '}');
-    return this.synthProgram('app.yaml', asChart);
-  }
-
   /** Runs a line of shell in which `cdk8s-stateful` is this checkout's command. The arguments are appended to it. */
   public start(line: string, args: readonly string[] = []): Running {
     const script = line.replace(/^(npx )?cdk8s-stateful/, `exec '${process.execPath}' '${command()}'`);
