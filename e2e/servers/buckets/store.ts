@@ -4,6 +4,8 @@ import { AddressInfo } from 'net';
 import { buffer } from 'stream/consumers';
 
 export interface StoreOptions {
+  /** Where it listens. Only a test with a network namespace of its own may set this. */
+  readonly address?: string;
   /** As in a bucket with SSE-KMS, an ETag looks like the MD5 of the object, but is not. */
   readonly kms?: boolean;
   /** Whether one byte of every upload changes on its way. */
@@ -31,7 +33,7 @@ const md5 = (body: Buffer) => createHash('md5').update(body).digest();
 export class Store {
   public static async start(options: StoreOptions): Promise<Store> {
     const store = new Store(options);
-    await new Promise<void>((resolve) => store.server.listen(0, '127.0.0.1', resolve));
+    await new Promise<void>((resolve) => store.server.listen(0, options.address ?? '127.0.0.1', resolve));
     return store;
   }
 
@@ -50,7 +52,8 @@ export class Store {
   private constructor(private readonly options: StoreOptions) {}
 
   public get endpoint(): string {
-    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}`;
+    const { address, port } = this.server.address() as AddressInfo;
+    return `http://${address}:${port}`;
   }
 
   public stop(): void {

@@ -1,7 +1,9 @@
 import { Chart } from 'cdk8s';
-import { BackupProps, DataServerProps, Etcd, MariaDb, MySql, Postgres, Redis, StatefulServer } from '../../../../src';
+import * as thisCheckout from '../../../../src';
+import type { BackupProps, DataServerProps, StatefulServer } from '../../../../src';
 import { Image } from '../../../harness/images/image';
 import { staticBusybox } from '../../../harness/images/library';
+import type { Library } from '../../../package/release/released-sources';
 import * as etcd from '../../servers/etcd/images';
 import { VERSION as MARIADB_VERSION, mariaDbImage } from '../../servers/mariadb/images';
 import { VERSION as MYSQL_VERSION, mySqlImage } from '../../servers/mysql/mysql';
@@ -19,7 +21,7 @@ export interface Subject {
   readonly title: string;
   readonly images: () => readonly Image[];
   readonly packages?: ReadonlyMap<string, string>;
-  readonly declare: (chart: Chart, props: SubjectProps) => StatefulServer;
+  readonly declare: (chart: Chart, props: SubjectProps, library?: Library) => StatefulServer;
   /** The mount path of the server's PVC. */
   readonly volume?: string;
   /** Fails unless the server answers through the Service that its backups use. */
@@ -36,8 +38,8 @@ export const POSTGRES: Subject = {
   title: 'Postgres',
   images: () => [postgresImage(POSTGRES_VERSION)],
   packages: POSTGRES_PACKAGES,
-  declare: (chart, props) =>
-    new Postgres(chart, NAME, {
+  declare: (chart, props, library = thisCheckout) =>
+    new library.Postgres(chart, NAME, {
       ...props,
       version: POSTGRES_VERSION,
       database: { name: 'shop', credentials: props.credentials },
@@ -53,8 +55,8 @@ export const POSTGRES: Subject = {
 export const MYSQL: Subject = {
   title: 'MySQL',
   images: () => [mySqlImage(), staticBusybox()],
-  declare: (chart, props) =>
-    new MySql(chart, NAME, {
+  declare: (chart, props, library = thisCheckout) =>
+    new library.MySql(chart, NAME, {
       ...props,
       version: MYSQL_VERSION,
       database: { name: 'shop', credentials: props.credentials },
@@ -72,8 +74,8 @@ export const MYSQL: Subject = {
 export const MARIADB: Subject = {
   title: 'MariaDB',
   images: () => [mariaDbImage()],
-  declare: (chart, props) =>
-    new MariaDb(chart, NAME, {
+  declare: (chart, props, library = thisCheckout) =>
+    new library.MariaDb(chart, NAME, {
       ...props,
       version: MARIADB_VERSION,
       database: { name: 'shop', credentials: props.credentials },
@@ -91,8 +93,12 @@ export const MARIADB: Subject = {
 export const REDIS: Subject = {
   title: 'Redis',
   images: () => [redisImage('redis')],
-  declare: (chart, props) =>
-    new Redis(chart, NAME, { ...props, version: VERSIONS.redis, sentinel: props.replicas === 1 ? undefined : {} }),
+  declare: (chart, props, library = thisCheckout) =>
+    new library.Redis(chart, NAME, {
+      ...props,
+      version: VERSIONS.redis,
+      sentinel: props.replicas === 1 ? undefined : {},
+    }),
   volume: '/data',
   ping: `timeout 10 redis-cli -e --tls --cacert /etc/tls/ca.crt -h ${NAME}-read ping`,
   write: (word) => `redis-cli -e -s /run/redis/redis.sock sadd words ${word}`,
@@ -103,7 +109,7 @@ export const REDIS: Subject = {
 export const ETCD: Subject = {
   title: 'etcd',
   images: () => [etcd.serverImage(), staticBusybox()],
-  declare: (chart, props) => new Etcd(chart, NAME, { ...props, version: etcd.VERSION }),
+  declare: (chart, props, library = thisCheckout) => new library.Etcd(chart, NAME, { ...props, version: etcd.VERSION }),
   ping: `ETCDCTL_ENDPOINTS=https://${NAME}-client:2379 etcdctl endpoint health`,
   write: (word) => `etcdctl put words/${word} ${word}`,
   read: 'etcdctl get --prefix --print-value-only words/',
