@@ -288,6 +288,8 @@ project.deps.removeDependency('commit-and-tag-version');
 for (const task of ['bump', 'release']) {
   project.tryFindObjectFile('.projen/tasks.json')!.addDeletionOverride(`tasks.${task}.condition`);
 }
+// Every slow test must have passed with this version, also those that GitHub's runners cannot run.
+project.tasks.tryFind('release')!.prependExec(`${script('e2e/harness/all/run.ts')} --stale --check`);
 // projen would compare with whatever a registry has under our name.
 project.tasks.tryFind('compat')!.reset(script('e2e/package/release/compat.ts'));
 project.addTask('test:packages', {

@@ -14,9 +14,9 @@ export interface Part {
   readonly about: string;
   /** All of them run, one after the other, also after one has failed. */
   readonly commands: readonly CommandLine[];
-  /** About how long it takes on two cores, once its programs are installed. */
-  readonly minutes: number;
-  /** Whether `.ci/run` and pull requests on GitHub run it. */
+  /** The kind of its tests, if each of them has its own entry in the ledger. The part then has none. */
+  readonly consistsOf?: 'scenario' | 'fault';
+  /** Whether pull requests on GitHub run it. */
   readonly forEveryChange?: boolean;
   /** Whether it uses the compiled package, which is then built if a source has changed. */
   readonly usesPackage?: boolean;
@@ -36,6 +36,10 @@ function script(file: string, ...args: string[]): CommandLine {
   return ['node', '--require', 'tsx/cjs', file, ...args];
 }
 
+export function scenarioRunner(...args: string[]): CommandLine {
+  return script('e2e/scenarios/runner/run.ts', ...args);
+}
+
 function jestIn(folder: string): CommandLine {
   return ['jest', `--roots=${folder}`, '--testPathIgnorePatterns=/node_modules/', '--ci=true'];
 }
@@ -48,14 +52,12 @@ export const PARTS: readonly Part[] = [
   {
     name: 'linux',
     about: 'process groups, /proc and /dev/full',
-    minutes: 0.2,
     forEveryChange: true,
     commands: [jestIn('test/linux')],
   },
   {
     name: 'cgroups',
     about: 'a killed run leaves no cgroup behind',
-    minutes: 0.2,
     forEveryChange: true,
     commands: [jestIn('test/cgroups')],
     needs: ['root', 'cgroup v1'],
@@ -63,7 +65,6 @@ export const PARTS: readonly Part[] = [
   {
     name: 'published',
     about: 'check on 98 published manifests',
-    minutes: 0.3,
     forEveryChange: true,
     commands: [jestIn('test/corpus/published')],
     reads: 'manifests',
@@ -71,7 +72,6 @@ export const PARTS: readonly Part[] = [
   {
     name: 'corpus',
     about: 'the same, and check and diff on charts and reported cases, in ../shared/corpus or CDK8S_STATEFUL_CORPUS',
-    minutes: 1,
     forEveryChange: true,
     commands: [jestIn('test/corpus')],
     needs: ['unpublished files'],
@@ -79,7 +79,6 @@ export const PARTS: readonly Part[] = [
   {
     name: 'policies',
     about: 'Kyverno with common admission policies on every server class, with PlatformDefaults',
-    minutes: 0.1,
     forEveryChange: true,
     commands: [script('e2e/servers/policies/run.ts')],
     reads: 'policies',
@@ -87,14 +86,12 @@ export const PARTS: readonly Part[] = [
   {
     name: 'workflows',
     about: 'actionlint on the GitHub workflows',
-    minutes: 0.1,
     forEveryChange: true,
     commands: [script('e2e/package/release/workflows.ts')],
   },
   {
     name: 'compat',
     about: 'the API and the manifests against the last release',
-    minutes: 8,
     forEveryChange: true,
     commands: [script('e2e/package/release/compat.ts')],
     usesPackage: true,
@@ -102,46 +99,39 @@ export const PARTS: readonly Part[] = [
   {
     name: 'server-scripts',
     about: 'shellcheck and shfmt on the scripts in the package, and each class finds its own',
-    minutes: 0.3,
     forEveryChange: true,
     commands: [script('e2e/package/server-scripts.ts')],
   },
   {
     name: 'user-start',
     about: 'the package in new apps: from a tarball, from git, and with old peers',
-    minutes: 7,
     commands: [script('e2e/package/user-start/run.ts')],
   },
   {
     name: 'templates',
     about: 'the apps that init writes are installed, tested and synthesized',
-    minutes: 2,
     forEveryChange: true,
     commands: [script('e2e/package/templates.ts')],
   },
   {
     name: 'windows',
     about: "the commands, new apps and the platform template with Windows' Node under Wine",
-    minutes: 6,
     commands: [script('e2e/package/windows/run.ts')],
     needs: ['root'],
   },
   {
     name: 'macos',
     about: 'npm test without the programs and options that macOS lacks',
-    minutes: 4,
     commands: [script('e2e/package/macos.ts')],
   },
   {
     name: 'validation',
     about: 'the validation plugin and the Helm format in the real cdk8s-cli',
-    minutes: 1,
     commands: [script('e2e/package/validation.ts')],
   },
   {
     name: 'pipes',
     about: "the guides' commands with real Helm and Kustomize",
-    minutes: 0.2,
     forEveryChange: true,
     commands: [script('e2e/package/pipes.ts')],
     usesPackage: true,
@@ -149,64 +139,54 @@ export const PARTS: readonly Part[] = [
   {
     name: 'kustomize',
     about: 'check and diff with the real Kustomize, also on the files of a stranger',
-    minutes: 0.5,
     forEveryChange: true,
     commands: [script('e2e/linter/kustomize/run.ts')],
   },
   {
     name: 'tools',
     about: "tokens of the real AWS CDK, and init's configuration in the real Renovate",
-    minutes: 1,
     commands: [script('e2e/package/tools/aws-cdk.ts'), script('e2e/package/tools/renovate.ts')],
   },
   {
     name: 'projen-library',
     about: "a library around StatefulWorkload builds with projen and the guide's options",
-    minutes: 3,
     commands: [script('e2e/package/tools/projen-library.ts')],
   },
   {
     name: 'plus-next',
     about: 'the same sources and snapshots with the cdk8s-plus of cdk8s init',
-    minutes: 1,
     forEveryChange: true,
     commands: [script('e2e/package/plus-next.ts')],
   },
   {
     name: 'plus-next-rest',
     about: 'the other unit tests with that cdk8s-plus',
-    minutes: 8,
     commands: [script('e2e/package/plus-next.ts', '--rest')],
   },
   {
     name: 'plus-lines',
     about: 'apps on other lines of cdk8s-plus compile and render the same, also with the alias',
-    minutes: 2,
     forEveryChange: true,
     commands: [script('e2e/package/plus-lines/run.ts')],
   },
   {
     name: 'databases',
     about: 'the Jobs of addDatabase() and of backups against real servers',
-    minutes: 12,
     commands: [script('e2e/servers/databases/run.ts')],
   },
   {
     name: 'operation',
     about: 'the scripts of members with real servers: exhausted connections, query limits, a new image, an idle Redis',
-    minutes: 15,
     commands: [script('e2e/servers/operation/run.ts')],
   },
   {
     name: 'buckets',
     about: 'the scripts of buckets with rclone, against SeaweedFS, Azurite, fake-gcs-server and a mock of S3',
-    minutes: 4,
     commands: [script('e2e/servers/buckets/run.ts')],
   },
   {
     name: 'python',
     about: 'the Python package renders what TypeScript renders',
-    minutes: 2,
     forEveryChange: true,
     commands: [script('e2e/package/python.ts')],
     usesPackage: true,
@@ -214,7 +194,6 @@ export const PARTS: readonly Part[] = [
   {
     name: 'benchmarks',
     about: 'one small round of each benchmark',
-    minutes: 4,
     commands: [
       script('bench/run.ts', ...SMALL_BENCHMARK),
       script('bench/apps/run.ts', '--rounds', '1'),
@@ -226,44 +205,37 @@ export const PARTS: readonly Part[] = [
   {
     name: 'yaml',
     about: "our YAML reader against kubectl's",
-    minutes: 1,
     commands: [script('e2e/linter/oracle/yaml/run.ts')],
   },
   {
     name: 'corefile',
     about: 'our Corefile reader and advice against the current CoreDNS',
-    minutes: 3,
     commands: [script('e2e/dns/corefile/run.ts')],
   },
   {
     name: 'dns',
     about: 'seconds until a name resolves, and keys of coredns-custom, with a real control plane and CoreDNS',
-    minutes: 5,
     commands: [script('e2e/dns/delays/run.ts'), script('e2e/dns/keys/run.ts')],
   },
   {
     name: 'cert-manager',
     about: 'our Certificates, PodMonitors and PrometheusRules against their CRDs, and renewals by cert-manager',
-    minutes: 1,
     commands: [script('e2e/servers/cert-manager/run.ts'), script('e2e/servers/cert-manager/renewals.ts')],
   },
   {
     name: 'alerts',
     about: 'the alerts with promtool, also on the metrics of real replicas that fall behind',
-    minutes: 1,
     commands: [script('e2e/servers/alerts/run.ts')],
     needs: ['root'],
   },
   {
     name: 'oracle',
     about: 'rules, their pages and diff against the control plane of the newest Kubernetes',
-    minutes: 25,
     commands: [script('e2e/linter/oracle/manifests/run.ts')],
   },
   {
     name: 'adopt',
     about: 'adopted StatefulSets keep their revision on a real control plane',
-    minutes: 2,
     commands: [script('e2e/workload/adopt/run.ts')],
     usesPackage: true,
     reads: 'manifests',
@@ -271,130 +243,119 @@ export const PARTS: readonly Part[] = [
   {
     name: 'history',
     about: 'diff on about 400 real changes in public repositories',
-    minutes: 4,
     commands: [script('e2e/linter/history/run.ts'), script('e2e/linter/history/run-gate.ts')],
     reads: 'history',
   },
   {
     name: 'precision',
     about: 'how many errors and warnings of check are useful, on the apps of public repositories',
-    minutes: 2,
     commands: [script('e2e/linter/precision/run.ts', '--samples', 'all')],
     reads: 'precision',
   },
   {
     name: 'kustomize-apps',
     about: 'check and diff say the same about the Kustomize apps of public repositories as about their builds',
-    minutes: 5,
     commands: [script('e2e/linter/kustomize/public-apps.ts')],
     reads: 'precision',
   },
   {
     name: 'upgrades',
     about: 'the hazards of diff against real Postgres, Redis, MySQL and etcd',
-    minutes: 4,
     commands: [script('e2e/linter/upgrades/run.ts')],
     needs: ['root'],
   },
   {
     name: 'startup',
     about: 'real servers with the mistakes that the startup rules report, and with their fixes',
-    minutes: 10,
     commands: [script('e2e/linter/startup/run.ts')],
     needs: ['root'],
   },
   {
     name: 'settings',
     about: "the warnings about a server's settings against the real programs",
-    minutes: 10,
     commands: [script('e2e/linter/settings/known-settings.ts', '--check'), script('e2e/linter/settings/run.ts')],
     needs: ['root'],
   },
   {
     name: 'network-policies',
     about: 'kube-router enforces the NetworkPolicies of every server class, with and without default deny',
-    minutes: 2,
     commands: [script('e2e/servers/network-policies/run.ts')],
     needs: ['root'],
   },
   {
     name: 'appendfsync',
     about: 'what appendfsync always costs against everysec, by redis-benchmark',
-    minutes: 0.6,
     commands: [script('e2e/servers/appendfsync/run.ts')],
   },
   {
     name: 'recovery',
     about: 'a Postgres with a bucket keeps its data through ordinary mistakes in restores and rollbacks',
-    minutes: 5,
     commands: [script('e2e/servers/recovery/run.ts')],
+    needs: ['root'],
+  },
+  {
+    name: 'stored-data',
+    about: 'the volumes, backups, receipts and markers that earlier releases have written still open',
+    commands: [script('e2e/servers/stored-data/run.ts')],
     needs: ['root'],
   },
   {
     name: 'backup-choice',
     about: 'in 500 generated sequences of backups, losses and merges, a server restores what a model expects',
-    minutes: 30,
     commands: [script('e2e/servers/backup-choice/run.ts')],
   },
   {
     name: 'postgres-copies',
     about: 'a copy, addDatabase(), a backup and a restore of Postgres keep the data, the settings and the rights',
-    minutes: 14,
     commands: [script('e2e/servers/postgres-copies/run.ts')],
     needs: ['root'],
   },
   {
     name: 'round-trips',
     about: 'a backup or a copy has every row and object, also beside a migration, or its log says what it lacks',
-    minutes: 45,
     commands: [script('e2e/servers/round-trips/run.ts')],
     needs: ['root'],
   },
   {
     name: 'restore-speed',
     about: 'the settings with which Postgres loads a backup, and its time for 1 GB against pg_restore -j2',
-    minutes: 9,
     commands: [script('e2e/servers/restore-speed/cases.ts'), script('e2e/servers/restore-speed/run.ts')],
   },
   {
     name: 'gitops',
     about: 'StatefulSets and their PVCs under real Argo CD, Flux and Helm',
-    minutes: 45,
     commands: [script('e2e/workload/gitops/run.ts')],
     needs: ['root'],
   },
   {
     name: 'scenarios',
     about: 'every scenario with real pods',
-    minutes: 100,
-    commands: [script('e2e/scenarios/runner/run.ts', '--all')],
+    consistsOf: 'scenario',
+    commands: [scenarioRunner('--all')],
     needs: ['root', 'cgroup v1'],
   },
   {
     name: 'images',
     about: 'the command images with real crane and a real registry, and a pod that runs with the printed facts',
-    minutes: 2,
-    commands: [script('e2e/linter/registry/run.ts'), script('e2e/scenarios/runner/run.ts', '--only', 'stated-image')],
+    commands: [script('e2e/linter/registry/run.ts'), scenarioRunner('--only', 'stated-image')],
     needs: ['root', 'cgroup v1'],
   },
   {
     name: 'smoke',
     about: 'the smoke suite on one node of our own cluster, as an unprivileged user',
-    minutes: 25,
     commands: [script('e2e/servers/smoke/on-our-cluster.ts')],
     needs: ['root', 'cgroup v1'],
   },
   {
     name: 'faults',
     about: 'every fault for every server class, with real pods',
-    minutes: 520,
-    commands: [script('e2e/scenarios/runner/run.ts', '--servers', 'all', '--at-once', '3')],
+    consistsOf: 'fault',
+    commands: [scenarioRunner('--servers', 'all', '--at-once', '3')],
     needs: ['root', 'cgroup v1'],
   },
   {
     name: 'old-versions',
     about: 'oracle on Kubernetes 1.28; corefile and dns with CoreDNS 1.8.0, 1.10.1 and 1.11.1',
-    minutes: 30,
     commands: [
       script('e2e/linter/oracle/manifests/run.ts', '--kubernetes', '1.28'),
       script('e2e/dns/corefile/run.ts', '--old-versions'),
@@ -403,12 +364,14 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'old-cluster',
-    about: 'every scenario on Kubernetes 1.28',
-    minutes: 100,
-    commands: [script('e2e/scenarios/runner/run.ts', '--all', '--kubernetes', '1.28')],
+    about: 'the scenarios that are not slow, on Kubernetes 1.28',
+    commands: [scenarioRunner('--kubernetes', '1.28')],
     needs: ['root', 'cgroup v1'],
   },
 ];
+
+/** The parts that have an entry in the ledger. */
+export const RECORDED_PARTS: readonly Part[] = PARTS.filter(({ consistsOf }) => consistsOf === undefined);
 
 export const GROUPS: readonly Group[] = [
   {
@@ -444,6 +407,7 @@ export const GROUPS: readonly Group[] = [
       'network-policies',
       'appendfsync',
       'recovery',
+      'stored-data',
       'backup-choice',
       'postgres-copies',
       'round-trips',

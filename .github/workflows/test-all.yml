@@ -62,6 +62,8 @@ jobs:
             root: true
           - part: recovery
             root: true
+          - part: stored-data
+            root: true
           - part: postgres-copies
             root: true
           - part: round-trips
@@ -120,6 +122,7 @@ jobs:
           - network-policies
           - appendfsync
           - recovery
+          - stored-data
           - backup-choice
           - postgres-copies
           - round-trips

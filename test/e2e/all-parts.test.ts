@@ -7,8 +7,8 @@ const ROOT = join(__dirname, '../..');
 
 describe('the command line of npm run test:all', () => {
   const parts: Part[] = [
-    { name: 'dns', about: '', minutes: 1, commands: [['run-dns']] },
-    { name: 'oracle', about: '', minutes: 1, commands: [['run-oracle', '--all']] },
+    { name: 'dns', about: '', commands: [['run-dns']] },
+    { name: 'oracle', about: '', commands: [['run-oracle', '--all']] },
   ];
   const groups = [{ name: 'linter', about: '', parts: ['oracle', 'dns'] }];
   const commands = (...args: string[]) =>
@@ -33,6 +33,11 @@ describe('the command line of npm run test:all', () => {
   test('passes options, and any arguments after "--", on to the named test suite', () => {
     expect(commands('oracle', '--parts', 'dns')).toEqual(['run-oracle --all --parts dns']);
     expect(commands('dns', '--', 'oracle')).toEqual(['run-dns oracle']);
+  });
+
+  test('knows which test suites have got arguments, because only a whole run is recorded', () => {
+    const hasArguments = (...args: string[]) => chooseParts(parts, groups, args)[0].hasArguments;
+    expect([hasArguments('oracle'), hasArguments('oracle', '--seed', '1')]).toEqual([false, true]);
   });
 
   test('refuses an unknown test suite and lists those that exist', () => {

@@ -47,14 +47,16 @@ describe('the generated lists of e2e scenarios', () => {
   });
 
   test('the core list has the scenarios that are not about a particular server', () => {
-    expect(coreList(SCENARIOS)).toBe('| Scenario | What it asserts |\n|---|---|\n| `start` | pods start in order |\n');
+    expect(coreList(SCENARIOS, { start: { passed: true, release: '0.17.0', date: '', seconds: 12 } })).toBe(
+      '| Scenario | What it asserts | Last run | Time |\n|---|---|---|---|\n| `start` | pods start in order | passed with 0.17.0 | 12 s |\n',
+    );
   });
 
   test('the list of server-specific scenarios is grouped by server', () => {
-    expect(systemsList(SCENARIOS).split('\n').slice(2)).toEqual([
-      '| etcd | `etcd-drain` | etcd is drained |',
-      '| etcd | `named-etcd` | etcd keeps its keys |',
-      '| nginx | `web-order` | nginx starts in order |',
+    expect(systemsList(SCENARIOS, {}).split('\n').slice(2)).toEqual([
+      '| etcd | `etcd-drain` | etcd is drained | not recorded |  |',
+      '| etcd | `named-etcd` | etcd keeps its keys | not recorded |  |',
+      '| nginx | `web-order` | nginx starts in order | not recorded |  |',
       '',
     ]);
   });

@@ -1,5 +1,10 @@
 import { Group, Part } from '../../../projenrc/test-parts';
 
+export interface ChosenPart extends Part {
+  /** Whether the command line has added arguments to its commands. */
+  readonly hasArguments?: boolean;
+}
+
 /**
  * The parts that a command line asks for: those that it names or whose group it names, or else all. Everything from the
  * first option on is passed to the part, as in `oracle --count 100`. A `--` goes before arguments that are not options,
@@ -7,7 +12,7 @@ import { Group, Part } from '../../../projenrc/test-parts';
  *
  * @throws if a name is unknown, or if arguments are given for more than one part
  */
-export function chooseParts(all: readonly Part[], groups: readonly Group[], args: readonly string[]): Part[] {
+export function chooseParts(all: readonly Part[], groups: readonly Group[], args: readonly string[]): ChosenPart[] {
   const firstOption = args.findIndex((arg) => arg.startsWith('-'));
   const words = firstOption < 0 ? args : args.slice(0, firstOption);
   const passedOn = args.slice(words.length).filter((arg) => arg !== '--');
@@ -27,6 +32,7 @@ export function chooseParts(all: readonly Part[], groups: readonly Group[], args
 
   return names.map((name) => {
     const part = all[known.indexOf(name)];
-    return { ...part, commands: part.commands.map((command) => [...command, ...passedOn]) };
+    const commands = part.commands.map((command) => [...command, ...passedOn]);
+    return { ...part, commands, hasArguments: passedOn.length > 0 };
   });
 }

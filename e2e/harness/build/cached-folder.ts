@@ -3,6 +3,7 @@ import { createHash } from 'crypto';
 import { existsSync, renameSync, rmSync } from 'fs';
 import { join } from 'path';
 import { cacheFolder } from './go-binary';
+import { skippedBuild } from './skipped-builds';
 import { unfinished } from './unfinished';
 import { stillWorking } from '../process/still-working';
 
@@ -17,6 +18,7 @@ const LIMIT = 1200;
  * @param fill creates the folder that it is given, which is renamed when it is complete
  */
 export function cachedFolder(name: string, key: string, fill: (folder: string) => void): string {
+  if (skippedBuild()) return skippedBuild()!;
   const folder = join(cacheFolder(), `${name}-${createHash('sha256').update(key).digest('hex').slice(0, 20)}`);
   if (existsSync(folder)) return folder;
   console.error(`preparing ${name}, once for this machine`);

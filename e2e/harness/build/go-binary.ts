@@ -3,6 +3,7 @@ import { createHash } from 'crypto';
 import { existsSync, readFileSync, readdirSync, renameSync } from 'fs';
 import { homedir } from 'os';
 import { basename, join, resolve } from 'path';
+import { skippedBuild } from './skipped-builds';
 import { unfinished } from './unfinished';
 import { stillWorking } from '../process/still-working';
 
@@ -56,6 +57,7 @@ export function cacheFolder(): string {
 
 /** Builds a Go program and returns its path. The binary is cached by sources, flags and compiler version. */
 export function goBinary(program: GoProgram): string {
+  if (skippedBuild()) return skippedBuild()!;
   const { variables = {}, tags = [] } = program;
   const flags = [
     '-ldflags',
@@ -84,7 +86,7 @@ export function goBinary(program: GoProgram): string {
  * @param path the module path, such as `github.com/argoproj/argo-cd/v2`
  */
 export function goSources(module: GoModule, path: string): string {
-  return JSON.parse(go(['mod', 'download', '-json', path], module)).Dir;
+  return skippedBuild() ?? JSON.parse(go(['mod', 'download', '-json', path], module)).Dir;
 }
 
 function key(program: GoProgram, flags: readonly string[]): string {

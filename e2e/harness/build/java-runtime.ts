@@ -1,4 +1,5 @@
 import { cachedFolder, runTool } from './cached-folder';
+import { skippedBuild } from './skipped-builds';
 
 /** The Java modules that the servers need. Tools and compilers are left out. */
 const MODULES = [
@@ -28,6 +29,7 @@ const FRUGAL = '--add-options=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 
 /** Builds a relocatable runtime from this machine's JDK and returns its folder. The result is cached. */
 export function javaRuntime(): string {
+  if (skippedBuild()) return skippedBuild()!;
   const args = ['--add-modules', MODULES.join(), ...SMALL, FRUGAL];
   return cachedFolder('java/runtime', runTool('java', '-version') + args.join(), (folder) =>
     runTool('jlink', ...args, '--output', folder),

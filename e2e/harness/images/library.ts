@@ -3,6 +3,7 @@ import { Image } from './image';
 import { JOB_BUSYBOX, STATIC_BUSYBOX } from '../../../src/facts/catalogs/versions';
 import { goBinary } from '../build/go-binary';
 import { ClusterVersion, coreDns, CoreDnsVersion } from '../build/programs';
+import { skippedBuild } from '../build/skipped-builds';
 
 const BUSYBOX_FILE = '/bin/busybox';
 /** The published BusyBox has flock but Debian's does not, so the images get it from util-linux. */
@@ -23,8 +24,8 @@ export function coreDnsOf(kubernetes: ClusterVersion): CoreDnsVersion {
 }
 
 export function busybox(): Image {
-  const applets = spawnSync(BUSYBOX_FILE, ['--list'], { encoding: 'utf8' })
-    .stdout.trim()
+  const applets = (skippedBuild() ?? spawnSync(BUSYBOX_FILE, ['--list'], { encoding: 'utf8' }).stdout)
+    .trim()
     .split('\n')
     .filter((name) => name !== 'busybox');
   return {

@@ -2,10 +2,12 @@ import '../build/own-sources';
 import { resolve } from 'path';
 import { bringFiles } from '../../../scripts/owned-files';
 import { DRIVERS } from '../../scenarios/servers/faults/drivers';
+import { FAULTS_WITH_DNS_CACHE } from '../../scenarios/servers/faults/drivers/selections';
 import { faultsOf, whySkipped } from '../../scenarios/servers/faults/faults';
-import { FaultRecord, FaultRecords } from '../../scenarios/servers/faults/records';
+import type { FaultRecord } from '../../scenarios/servers/faults/records';
 import { serverHash } from '../../scenarios/servers/faults/server-hash';
 import type { Driver, Fault } from '../../scenarios/servers/faults/test-bed';
+import { Ledger, faultsSection } from '../ledger/ledger';
 
 const COMMAND = 'npx tsx e2e/harness/tables/faults-table.ts';
 const PAGE = resolve(__dirname, '../../../docs/measured/faults.md');
@@ -45,8 +47,20 @@ function markOf(driver: Driver, result: FaultRecord): string {
   return result.passed ? 'out of date' : '**failed**, out of date';
 }
 
-/** The table server × fault, with its notes below. */
-export function faultsTable(drivers: readonly Driver[], records: (id: string) => Record<string, FaultRecord>): string {
+function versionOf({ release }: FaultRecord): string {
+  return release === undefined ? '' : ` with ${release}`;
+}
+
+/**
+ * The table server × fault, with its notes below.
+ *
+ * @param only the names of the faults to show. By default, all are shown.
+ */
+export function faultsTable(
+  drivers: readonly Driver[],
+  records: (id: string) => Record<string, FaultRecord>,
+  only?: readonly string[],
+): string {
   const notes: string[] = [];
   const noted = (mark: string, note?: string) => {
     if (note === undefined) return mark;
@@ -58,7 +72,7 @@ export function faultsTable(drivers: readonly Driver[], records: (id: string) =>
     if (skipped || !faultsOf(driver).some(({ name }) => name === fault.name)) return noted('–', skipped);
     if (!result) return 'not run';
     const pause = result.pause === undefined ? '' : ` ${result.pause} s`;
-    return noted(markOf(driver, result) + pause, result.note);
+    return noted(markOf(driver, result) + pause + versionOf(result), result.note);
   };
   const versions = (field: 'version' | 'kubernetes') =>
     drivers.map(({ id }) =>
@@ -66,6 +80,7 @@ export function faultsTable(drivers: readonly Driver[], records: (id: string) =>
     );
   const faults = drivers
     .flatMap(faultsOf)
+    .filter(({ name }) => only?.includes(name) ?? true)
     .filter((fault, index, all) => all.findIndex(({ name }) => name === fault.name) === index);
   const rows: string[] = [];
   const notApplying: string[] = [];
@@ -94,7 +109,7 @@ export function controlRows(driver: Driver, records: Record<string, FaultRecord>
     .map(({ name, title }) => {
       const result = records[name];
       const failure = result.note ? `failed: a ready member ${result.note}` : 'failed';
-      const outcome = result.passed ? 'passed' : failure;
+      const outcome = (result.passed ? 'passed' : failure) + versionOf(result);
       return row([
         driver.title,
         `\`${name}\`: ${title}`,
@@ -104,21 +119,29 @@ export function controlRows(driver: Driver, records: Record<string, FaultRecord>
 }
 
 const OUT_OF_DATE =
-  '- **Out of date** means that the scripts or the pod templates have changed since the recorded run.\n';
+  "- **Out of date** means that the server's scripts or objects have changed since the recorded run.\n";
 
-export function faultsPage(records: Pick<FaultRecords, 'of'> = new FaultRecords()): string {
-  const tableOf = (wanted: (driver: Driver) => boolean) =>
-    faultsTable(
-      DRIVERS.filter((driver) => !driver.control && wanted(driver)),
-      (id) => records.of(id),
-    );
-  const oneMember = tableOf(({ replicas }) => replicas === 1);
-  const threeMembers = tableOf(({ replicas }) => replicas !== 1);
+export function faultsPage(ledger: Pick<Ledger, 'of'> = new Ledger()): string {
+  const records = (id: string) => ledger.of<FaultRecord>(faultsSection(id));
+  const usual = DRIVERS.filter(({ control, needsDnsCache }) => !control && !needsDnsCache);
+  const oneMember = faultsTable(
+    usual.filter(({ replicas }) => replicas === 1),
+    records,
+  );
+  const threeMembers = faultsTable(
+    usual.filter(({ replicas }) => replicas !== 1),
+    records,
+  );
+  const withCache = faultsTable(
+    DRIVERS.filter(({ needsDnsCache }) => needsDnsCache),
+    records,
+    FAULTS_WITH_DNS_CACHE,
+  );
   const controls = DRIVERS.filter(({ control }) => control)
-    .flatMap((driver) => controlRows(driver, records.of(driver.id)))
+    .flatMap((driver) => controlRows(driver, records(driver.id)))
     .join('\n');
-  const isAnyOutOfDate = [oneMember, threeMembers, controls].some((table) => table.includes('out of date'));
-  return `<!-- Generated from docs/measured/servers. Do not edit: run ${COMMAND} -->
+  const isAnyOutOfDate = [oneMember, threeMembers, withCache, controls].some((table) => table.includes('out of date'));
+  return `<!-- Generated from docs/measured/ledger. Do not edit: run ${COMMAND} -->
 
 # Results of the fault suite
 
@@ -131,6 +154,7 @@ Each server runs in real pods with a password and TLS, while a client writes to 
 - **✓** means that all members became ready again, accepted new writes, and had every confirmed write. **–** means that the fault does not apply. Numbers in parentheses refer to the notes below the table.
 - **The seconds** are the longest wait for a confirmed write. The client writes once a second, so 1 s or 2 s means no interruption. The times come from one run on a busy machine with two cores, and include the
   client's timeout, the kubelet's restart delay and any manual steps. If a lasting fault such as a full disk blocks all writes, the time counts from its end.
+- **The version** is that of this package in the last run. A result without one is older than 0.17.0.
 ${isAnyOutOfDate ? OUT_OF_DATE : ''}
 ## One member
 
@@ -141,6 +165,12 @@ ${oneMember}
 ## Three members
 
 ${threeMembers}
+
+## With a DNS cache
+
+The tables above use the Corefile of kubeadm 1.34, which does not cache the cluster's names. Here, CoreDNS caches every answer for 30 seconds, also "no such name", and has no \`CoreDnsPatch\`.
+
+${withCache}
 
 ## The control
 
@@ -154,10 +184,8 @@ To repeat one test, run \`npm run test:e2e -- --servers redis --faults kill-all\
 `;
 }
 
-export function writeFaultsPage(): void {
-  bringFiles([[PAGE, faultsPage()]], COMMAND, false);
+export function writeFaultsPage(check = false): number {
+  return bringFiles([[PAGE, faultsPage()]], COMMAND, check);
 }
 
-if (require.main === module) {
-  process.exitCode = bringFiles([[PAGE, faultsPage()]], COMMAND, process.argv.includes('--check'));
-}
+if (require.main === module) process.exitCode = writeFaultsPage(process.argv.includes('--check'));

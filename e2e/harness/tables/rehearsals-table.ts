@@ -1,12 +1,12 @@
-// Writes the table of docs/measured/rehearsals.md from the records of the scenarios.
-import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'fs';
-import { join, resolve } from 'path';
+// Writes the table of docs/measured/rehearsals.md from the ledger.
 import { Guide, guideWith, markdownTable } from './guide-section';
+import { bringFiles } from '../../../scripts/owned-files';
 import type { Failure, Report, StepReport } from '../../../src/rehearse/report/report';
 import { duration } from '../../../src/rehearse/report/text';
 import { STEP_TITLES, StepId } from '../../../src/rehearse/step-ids';
+import { Ledger, REHEARSALS_SECTION, Tested } from '../ledger/ledger';
 
-const RECORDS = resolve(__dirname, '../../../docs/measured/rehearsals');
+const COMMAND = 'npx tsx e2e/harness/tables/rehearsals-table.ts';
 const STEPS: readonly StepId[] = ['delete-first-pod', 'rolling-restart', 'stop-and-start', 'lost-disk'];
 
 export interface RecordedRun extends Pick<Report, 'result' | 'steps' | 'notChecked'> {
@@ -19,28 +19,26 @@ export interface RecordedRun extends Pick<Report, 'result' | 'steps' | 'notCheck
   readonly failure?: Pick<Failure, 'step' | 'object' | 'message'>;
 }
 
-interface RehearsalRecord {
+interface RehearsalRecord extends Tested {
   readonly title: string;
   readonly runs: readonly RecordedRun[];
 }
 
-export function writeRecord(id: string, record: RehearsalRecord): void {
-  mkdirSync(RECORDS, { recursive: true });
-  writeFileSync(join(RECORDS, `${id}.json`), `${JSON.stringify(record, undefined, 2)}\n`);
-  writeFileSync(...rehearsalsPage());
-}
-
 export function rehearsalsPage(): Guide {
-  const records = readdirSync(RECORDS)
-    .sort()
-    .map((file): RehearsalRecord => JSON.parse(readFileSync(join(RECORDS, file), 'utf8')));
-  const rows = records.flatMap(({ title, runs }) => runs.map((run) => rowOf(title, run)));
+  const records = Object.values(new Ledger().of<RehearsalRecord>(REHEARSALS_SECTION));
+  const rows = records.flatMap(({ title, runs, release }) =>
+    runs.map((run) => [...rowOf(title, run), release ?? 'before 0.12.0']),
+  );
   const titles = STEPS.map((id) => capitalized(STEP_TITLES[id]));
   return guideWith(
     '../measured/rehearsals.md',
     'generated runs',
-    markdownTable(['Server', 'Result', ...titles, 'Time', 'Load'], rows),
+    markdownTable(['Server', 'Result', ...titles, 'Time', 'Load', 'Version'], rows),
   );
+}
+
+export function writeRehearsalsPage(check = false): number {
+  return bringFiles([rehearsalsPage()], COMMAND, check);
 }
 
 function rowOf(title: string, { options, result, steps, seconds, load }: RecordedRun): string[] {
@@ -59,3 +57,5 @@ function cellOf({ result, writes }: StepReport): string {
 function capitalized(text: string): string {
   return text.replace(/^./, (letter) => letter.toUpperCase());
 }
+
+if (require.main === module) process.exitCode = writeRehearsalsPage(process.argv.includes('--check'));

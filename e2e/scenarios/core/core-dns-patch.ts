@@ -23,7 +23,7 @@ export const coreDnsPatch: Scenario = {
   changesDns: true,
   run: async (context) => {
     const set = await LiveSet.start(context, context.synth(members));
-    const endpoints = await Endpoints.start(context.client);
+    const endpoints = await context.onHost(() => Endpoints.start(context.client));
     context.atEnd(async () => endpoints.stop());
     if (!(await patch(context)).declared.isNeeded) {
       await measured(context, set, endpoints, 'Corefile as installed, which needs no patch', 1);

@@ -62,6 +62,7 @@ export const goingBack: Scenario = {
   name: 'going-back',
   description:
     'the data survives the revert of a bad image with the deletion that diff asks for, and a lower growTo that diff passes',
+  absentImages: [`${BUSYBOX}-missing`],
   ours: true,
   slow: true,
   run: async (context) => {

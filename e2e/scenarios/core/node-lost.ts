@@ -41,9 +41,9 @@ export const nodeLost: Scenario = {
     await context.client.create(deployment(context.namespace, node));
     const [loose] = await running(context, (pod) => pod.spec.nodeName === node);
 
-    const runs = () => runningContainersOf(containerdOf(node), before.uid);
+    const runs = () => context.onHost(() => runningContainersOf(containerdOf(node), before.uid));
     strictEqual((await runs()).length, 2, 'a pod is its pause container and one more');
-    const lost = new LostNode(nodeFolder(node));
+    const lost = context.onHost(() => new LostNode(nodeFolder(node)));
     const start = performance.now();
     const since = () => (performance.now() - start) / 1000;
     context.atEnd(() => back(context, node, lost));

@@ -9,7 +9,7 @@ export const orderedStart: Scenario = {
   description: 'pods start in the order 0, 1, 2, and each waits until the previous one is ready',
   run: async (context) => {
     const rendered = context.synth((chart) => memberSet(chart));
-    const history = await PodHistory.start(context, rendered.declared.statefulSet.name);
+    const history = await context.onHost(() => PodHistory.start(context, rendered.declared.statefulSet.name));
     const set = await LiveSet.start(context, rendered);
     const pods = await set.pods();
     deepStrictEqual(

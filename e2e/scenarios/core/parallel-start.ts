@@ -13,7 +13,7 @@ export const parallelStart: Scenario = {
     const rendered = context.synth((chart) =>
       memberSet(chart, { podManagementPolicy: kplus.PodManagementPolicy.PARALLEL }),
     );
-    const history = await PodHistory.start(context, 'member');
+    const history = await context.onHost(() => PodHistory.start(context, 'member'));
     const set = await LiveSet.start(context, rendered);
     // The controller creates the pods concurrently, so their order is not guaranteed.
     deepStrictEqual((await history.whenRecorded(6)).slice(0, 3).sort(), ['created 0', 'created 1', 'created 2']);

@@ -74,7 +74,7 @@ export const peerServices: Scenario = {
       return workload;
     });
     const { pods } = rendered.declared.identity;
-    const endpoints = await Endpoints.start(context.client);
+    const endpoints = await context.onHost(() => Endpoints.start(context.client));
     context.atEnd(async () => endpoints.stop());
     // Start the client before the members, like a member that starts before its peers.
     await context.client.create(client(context.namespace));

@@ -9,6 +9,7 @@ import type { PlatformDefaultsOptions } from '../../../src';
 import { NODE_SELECTOR } from '../../harness/cluster/nodes';
 import { ApiClient } from '../../harness/control-plane/api-client';
 import { isGone } from '../../harness/control-plane/api-error';
+import type { Recorder } from '../../harness/ledger/recorder';
 import { waitFor, within } from '../../harness/process/wait';
 
 /** Seconds until a namespace is empty and gone on a busy machine. */
@@ -41,6 +42,8 @@ export interface PlaceOptions {
   readonly prepare?: (scenario: Scenario, lane: number) => Promise<void>;
   /** @default 1 */
   readonly rounds?: number;
+  /** @default - the run is not recorded */
+  readonly recorder?: Recorder;
   /**
    * Turns on all of `PlatformDefaults`. The value holds the options that depend on a registry, and may be empty.
    *
@@ -69,14 +72,14 @@ export class ClusterPlace implements Place {
     lane: number,
     tell: (line: string) => void,
   ): Promise<Context> {
-    const { nodeSelectors, rounds, generateNames, prepare, defaults } = this.options;
+    const { nodeSelectors, rounds, generateNames, prepare, defaults, recorder } = this.options;
     await prepare?.(scenario, lane);
     const nodes = nodeSelectors?.[lane];
     const metadata = { labels: labels(scenario), annotations: nodes === undefined ? {} : { [NODE_SELECTOR]: nodes } };
     const namespace = generateNames
       ? await this.createWithGeneratedName(scenario, metadata)
       : await this.freeFixedName(scenario, attempt);
-    const context = new Context(namespace, this.client, this.kubectl, tell, { nodes, rounds });
+    const context = new Context(namespace, this.client, this.kubectl, tell, { nodes, rounds, recorder });
     this.entered.add(context);
     try {
       if (this.abandoned) throw new Error('the run has been asked to end');

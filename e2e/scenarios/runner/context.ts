@@ -1,3 +1,4 @@
+import { setTimeout } from 'timers/promises';
 import { App, Chart } from 'cdk8s';
 import { parseAllDocuments } from 'yaml';
 import { Kubectl } from './kubectl';
@@ -6,6 +7,7 @@ import { PlatformDefaults } from '../../../src/workload/defaults/platform-defaul
 import type { PlatformDefaultsOptions } from '../../../src/workload/defaults/platform-defaults-options';
 import { ApiClient } from '../../harness/control-plane/api-client';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
+import type { Recorder } from '../../harness/ledger/recorder';
 import { Ended, waitFor } from '../../harness/process/wait';
 
 /** The pods did not start, perhaps because the machine is busy. Only this error makes the runner retry a scenario. */
@@ -29,9 +31,11 @@ export interface ContextOptions {
   readonly nodes?: string;
   /** @default 1 */
   readonly rounds?: number;
+  /** @default - the run is not recorded */
+  readonly recorder?: Recorder;
 }
 
-/** Gives a scenario access to its namespace and to the cluster. */
+/** Gives a scenario access to its namespace, the cluster and this machine. The dry run replaces all of that. */
 export class Context {
   public readonly measured: Measured[] = [];
   /** The version that each program in the pods has reported. */
@@ -40,6 +44,8 @@ export class Context {
   public readonly nodes?: string;
   /** How often to repeat the measurements that have no limit. */
   public readonly rounds: number;
+  /** Writes into the ledger, if the run is recorded. */
+  public readonly recorder?: Recorder;
   /** What `synth()` adds to every app, in a run with `--defaults`. */
   public defaults?: PlatformDefaultsOptions;
   private readonly last: (() => Promise<unknown>)[] = [];
@@ -52,10 +58,18 @@ export class Context {
     public readonly client: ApiClient,
     public readonly kubectl: Kubectl,
     private readonly tell: (line: string) => void,
-    { nodes, rounds = 1 }: ContextOptions = {},
+    { nodes, rounds = 1, recorder }: ContextOptions = {},
   ) {
     this.nodes = nodes;
     this.rounds = rounds;
+    this.recorder = recorder;
+  }
+
+  /** A context with the same cluster, nodes and log for another namespace. This does not create the namespace. */
+  public inNamespace(namespace: string): Context {
+    const other = new Context(namespace, this.client, this.kubectl, this.tell, this);
+    other.defaults = this.defaults;
+    return other;
   }
 
   /** Prints a line of progress. */
@@ -98,6 +112,28 @@ export class Context {
   /** Applies the objects with server-side apply. */
   public async apply({ objects }: { readonly objects: readonly KubernetesObject[] }): Promise<void> {
     await this.client.apply(objects);
+  }
+
+  /** Names the objects that another program applies, so that the dry run checks their images too. */
+  public appliesElsewhere(_objects: readonly object[]): void {}
+
+  /** Takes a step that starts a program, opens a connection or touches a node. The dry run leaves it out. */
+  public onHost<T>(step: () => T): T {
+    return step();
+  }
+
+  /**
+   * Asks the cluster for a value that later manifests contain, such as the name of a backup.
+   *
+   * @param _example the value with which the dry run goes on
+   */
+  public async forManifests<T>(_example: T, ask: () => T | Promise<T>): Promise<T> {
+    return ask();
+  }
+
+  /** Lets time pass, for a fault that must last or a measurement. To wait for something, use `until()`. */
+  public async pause(seconds: number): Promise<void> {
+    await setTimeout(seconds * 1000);
   }
 
   /**

@@ -4,9 +4,11 @@ import { dirname, join } from 'path';
 import { SCENARIOS } from '../core';
 import { Choice, choose, Chosen } from './choice';
 import { ClusterPlace } from './cluster-place';
+import { Context } from './context';
 import { lacks, whyLeft } from './foreign';
 import { Kubectl } from './kubectl';
-import { report, Run, summary } from './result';
+import { recordScenario, whyNotRecorded, writePages } from './recording';
+import { report, Result, Run, summary } from './result';
 import { runAll } from './runner';
 import { Scenario } from './scenario';
 import { bringImages } from './scenario-images';
@@ -16,10 +18,13 @@ import { GROUP_LABEL } from '../../harness/cluster/nodes';
 import { THIS_MACHINE } from '../../harness/cluster/requirements';
 import { ApiClient } from '../../harness/control-plane/api-client';
 import { imageArchive } from '../../harness/images/archive';
+import { SCENARIOS_SECTION } from '../../harness/ledger/ledger';
+import { Recorder } from '../../harness/ledger/recorder';
+import { idOf } from '../../harness/ledger/stale';
 import { logsFolder, pruneLogs } from '../../harness/process/logs';
 import { stopOnSignals } from '../../harness/process/on-signal';
 import { SuiteOptions, faultScenarios } from '../servers/faults/suite';
-import { keepsNothing, whyNoDnsChange } from '../support/core-dns';
+import { keepAnswers, keepsNothing, whyNoDnsChange } from '../support/core-dns';
 import { freeNodes } from '../support/nodes';
 
 export interface RunOptions extends Choice, SuiteOptions {
@@ -43,7 +48,20 @@ export interface RunOptions extends Choice, SuiteOptions {
 
 /** The scenarios from which the options select: the fault suite with `--servers`, and otherwise the ordinary ones. */
 export function candidates(options: SuiteOptions): readonly Scenario[] {
-  return options.servers === undefined ? SCENARIOS : faultScenarios(options);
+  const entries = options.entries?.split(',');
+  if (entries === undefined) return options.servers === undefined ? SCENARIOS : faultScenarios(options);
+  const scenarios = SCENARIOS.filter(({ name }) => entries.includes(idOf({ section: SCENARIOS_SECTION, name })));
+  return scenarios.length > 0 ? scenarios : faultScenarios(options);
+}
+
+/** Runs scenarios while CoreDNS caches the cluster's names. That changes the answers for every pod, so no others run. */
+async function withDnsCache(ofCluster: Context, run: () => Promise<Result[]>): Promise<Result[]> {
+  try {
+    await keepAnswers(ofCluster);
+    return await run();
+  } finally {
+    await ofCluster.end();
+  }
 }
 
 /** How many scenarios run in parallel. Throws if the cluster has too few groups of nodes for `--at-once`. */
@@ -115,7 +133,13 @@ export async function runScenarios(options: RunOptions, ours?: ClusterState): Pr
   const start = performance.now();
   let place: ClusterPlace | undefined;
   let asked: Promise<void> | undefined;
-  stopOnSignals(() => (asked ??= place?.abandon() ?? Promise.resolve()));
+  const ofCluster = new Context('kube-system', client, kubectl, tell);
+  const abandon = async () => {
+    ofCluster.halt();
+    await Promise.all([place?.abandon(), ofCluster.end()]);
+  };
+  stopOnSignals(() => (asked ??= abandon()));
+  const recorder = Recorder.forRun(tell, whyNotRecorded(ours, options.defaults));
   try {
     if (ours) await freeNodes(client, dirname(ours.kubeconfig), tell, options.group);
     const { scenarios, left } = await choice(options, client, ours !== undefined);
@@ -130,6 +154,7 @@ export async function runScenarios(options: RunOptions, ours?: ClusterState): Pr
       prepare: bring,
       nodeSelectors: ours?.groups.map(({ name }) => `${GROUP_LABEL}=${name}`),
       rounds: options.rounds,
+      recorder,
       defaults: options.defaults ? {} : undefined,
     });
     // On a user's cluster, the scenarios share the nodes, so a scenario that drains one must run alone. If CoreDNS does
@@ -138,7 +163,17 @@ export async function runScenarios(options: RunOptions, ours?: ClusterState): Pr
     const everything = ({ alone, changesDns, disturbs }: Scenario) =>
       alone === 'cluster' || (dnsIsAll && changesDns === true) || (!ours && disturbs === true);
     const date = new Date().toISOString();
-    const results = await runAll(scenarios, place, tell, { atOnce, everything, isAsked: () => asked !== undefined });
+    const runSome = (some: readonly Scenario[]) =>
+      runAll(some, place!, tell, {
+        atOnce,
+        everything,
+        isAsked: () => asked !== undefined,
+        until: options.until,
+        onResult: recorder && ((result) => recordScenario(recorder, result)),
+      });
+    const cached = scenarios.filter(({ needsDnsCache }) => needsDnsCache);
+    const results = await runSome(scenarios.filter((scenario) => !cached.includes(scenario)));
+    if (cached.length > 0 && !asked) results.push(...(await withDnsCache(ofCluster, () => runSome(cached))));
     if (asked) {
       await asked;
       throw new Error('the run has been asked to end');
@@ -160,5 +195,6 @@ export async function runScenarios(options: RunOptions, ours?: ClusterState): Pr
   } finally {
     client.close();
     proxy.stop();
+    if (recorder) writePages();
   }
 }

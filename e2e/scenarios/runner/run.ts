@@ -82,6 +82,11 @@ function count(text: string): number {
   return Number(text);
 }
 
+function time(text: string): Date {
+  if (Number.isNaN(Date.parse(text))) throw new InvalidArgumentError('write a time such as 2027-01-31T18:00Z');
+  return new Date(text);
+}
+
 interface Options extends RunOptions {
   readonly images?: string;
   readonly prepare?: boolean;
@@ -95,16 +100,18 @@ const options: Options = new Command('test:e2e')
   .option('--systems', 'run those that run a real system, the slow ones too')
   .option('--servers <ids>', 'run the fault suite for these servers instead, with commas between them, or for all')
   .option('--faults <names>', 'with --servers: only these faults, in this order')
-  .option('--record', 'with --servers: write each result into docs/measured/servers, and rewrite its page')
-  .option('--resume', 'with --servers: skip the faults whose record is up to date and has the expected result')
+  .addOption(
+    new Option('--entries <ids>', 'run these scenarios or these faults, named as test:all --stale prints them')
+      .implies({ all: true })
+      .conflicts(['only', 'servers', 'faults']),
+  )
+  .option('--until <time>', 'begin no scenario and no fault after this time, in ISO 8601', time)
   .option(
     '--group <number>',
     'use only this group of nodes, so that several runs can share the cluster of e2e:up',
     count,
   )
-  .addOption(
-    new Option('--defaults', 'turn on PlatformDefaults, with a read-only root and small limits').conflicts('record'),
-  )
+  .option('--defaults', 'turn on PlatformDefaults, with a read-only root and small limits')
   .option('--json <file>', 'write the results there, with versions')
   .option('--at-once <number>', 'run so many beside each other, each on three nodes of its own', count)
   .option('--rounds <number>', 'measure times that differ much so often', count)
@@ -116,7 +123,8 @@ const options: Options = new Command('test:e2e')
 
 async function runHere(ours?: ClusterState): Promise<number> {
   const { results } = await runScenarios(options, ours);
-  return exitCode(results);
+  // The preparation may have used up the time, which is no failure.
+  return options.until !== undefined && results.length === 0 ? 0 : exitCode(results);
 }
 
 async function main(): Promise<number> {

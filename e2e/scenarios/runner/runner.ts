@@ -40,6 +40,14 @@ export interface RunnerOptions {
    * @default - never
    */
   readonly isAsked?: () => boolean;
+  /**
+   * No scenario starts after this time.
+   *
+   * @default - there is no limit
+   */
+  readonly until?: Date;
+  /** Gets each result as soon as its scenario has ended, unless the run was interrupted. */
+  readonly onResult?: (result: Result) => Promise<void>;
 }
 
 const TRIES = 2;
@@ -55,7 +63,8 @@ export async function runAll(
   tell: Tell,
   options: RunnerOptions = {},
 ): Promise<Result[]> {
-  const { atOnce = 1, everything, isAsked = () => false } = options;
+  const { atOnce = 1, everything, isAsked = () => false, until, onResult } = options;
+  const isTimeUp = () => until !== undefined && new Date() > until;
   const schedule = new Schedule(scenarios, everything);
   const results = new Map<Scenario, Result>();
   let begun = 0;
@@ -63,9 +72,11 @@ export async function runAll(
   const lane = async (number: number) => {
     for (let scenario = await schedule.next(); scenario; scenario = await schedule.next()) {
       const say = labelled(scenario, width, tell);
-      if (!isAsked()) {
+      if (!isAsked() && !isTimeUp()) {
         say(`[${++begun}/${scenarios.length}] ${scenario.description}`);
-        results.set(scenario, await runOne(scenario, place, number, say, isAsked));
+        const result = await runOne(scenario, place, number, say, isAsked);
+        results.set(scenario, result);
+        if (!isAsked()) await onResult?.(result);
       }
       schedule.ended(scenario);
     }

@@ -33,6 +33,12 @@ export interface Scenario {
    */
   readonly images?: () => readonly Image[];
   /**
+   * The images that the scenario applies on purpose although no node has them.
+   *
+   * @default - none
+   */
+  readonly absentImages?: readonly string[];
+  /**
    * Maps each image whose published version does not work for the scenario to what that version lacks.
    * A user's cluster runs the scenario only after our builds of these images have been imported.
    *
@@ -83,6 +89,18 @@ export interface Scenario {
    * @default false
    */
   readonly changesDns?: boolean;
+  /**
+   * Whether CoreDNS caches the cluster's names for 30 seconds during the scenario. Such scenarios run after the others.
+   *
+   * @default false
+   */
+  readonly needsDnsCache?: boolean;
+  /**
+   * Why the dry run cannot walk the scenario. Only a run on a cluster then shows whether it still matches the library.
+   *
+   * @default - the dry run walks it
+   */
+  readonly whyNoDryRun?: string;
   /** Throws if an assertion fails. */
   run(context: Context): Promise<void>;
 }

@@ -104,7 +104,7 @@ export class Emulator {
   public static async start(context: Context, kind: EmulatorKind): Promise<Emulator> {
     const folder = new PrivateFolder();
     const host = `${NAME}.${context.namespace}.svc.cluster.local`;
-    const certificate = new Authority(folder).issue([host, 'localhost']);
+    const certificate = context.onHost(() => new Authority(folder)).issue([host, 'localhost']);
     folder.remove();
     const url = `https://${host}:${PORT}`;
     await context.client.apply(objectsOf(kind, context.namespace, url, certificate));

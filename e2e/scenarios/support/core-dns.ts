@@ -13,6 +13,10 @@ const PODS = '/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-d
  * plugin `reload` takes up to 45 s more.
  */
 const RELOAD = 200;
+const EXAMPLE_DNS = {
+  image: 'coredns:v1.15.0',
+  data: { Corefile: '.:53 {\n    kubernetes cluster.local {\n       ttl 30\n    }\n    cache 30\n    reload\n}\n' },
+};
 
 /** The version in the tag of a CoreDNS image, or undefined if the tag is not in kubeadm's format. */
 export function coreDnsVersionIn(image: string): string | undefined {
@@ -21,21 +25,16 @@ export function coreDnsVersionIn(image: string): string | undefined {
 
 /** Reads the cluster's Corefile and its version of CoreDNS, which decides what the patch may contain. */
 export async function dnsOf(context: Context): Promise<Pick<CoreDnsPatchProps, 'platform' | 'current'>> {
-  const {
-    metadata: { name, namespace },
-    data,
-  } = await context.client.get(CONFIG_MAP);
-  const {
-    spec: { template },
-  } = await context.client.get(DEPLOYMENT);
-  const { image } = template.spec.containers[0];
+  const { image, data } = await context.forManifests(EXAMPLE_DNS, async () => ({
+    image: (await context.client.get(DEPLOYMENT)).spec.template.spec.containers[0].image,
+    data: (await context.client.get(CONFIG_MAP)).data,
+  }));
+  const metadata = { name: 'coredns', namespace: 'kube-system' };
   const coreDnsVersion = coreDnsVersionIn(image);
   if (coreDnsVersion === undefined) throw new Error(`the image ${image} does not say which CoreDNS it is`);
   return {
     platform: DnsPlatform.kubeadm({ coreDnsVersion }),
-    current: CurrentCorefile.fromConfigMap(
-      stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data }),
-    ),
+    current: CurrentCorefile.fromConfigMap(stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data })),
   };
 }
 

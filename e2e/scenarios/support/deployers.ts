@@ -76,7 +76,7 @@ function controllerOf(id: string, apps: string): Deployer {
         await client.patch(`${apps}/${namespace}`, { metadata: { finalizers: null } });
         await client.delete(`${apps}/${namespace}`);
       });
-      const controller = await tool.start(hostOf(context), goBinary(tool.program), sources());
+      const controller = await context.onHost(() => tool.start(hostOf(context), goBinary(tool.program), sources()));
       return async (objects) => {
         if (app) await app.commit(objects);
         else app = await controller.create(namespace, objects, { variables: {} });

@@ -1,10 +1,13 @@
 import { ok } from 'assert';
 import { text } from 'stream/consumers';
+import { keepsNothing } from './core-dns';
 import { isSettlingMember } from './lookup';
 import { Context } from '../runner/context';
 
 /** Seconds for a Job of several steps on a busy machine. */
 const LIMIT = 420;
+/** The name of a backup in the dry run. */
+export const EXAMPLE_BACKUP = 'db-20270101T000000Z.sql.gz';
 let started = 0;
 
 export interface JobResult {
@@ -59,14 +62,24 @@ export async function runCronJob(
  * one has none, because they would hide other failures, so it waits for the members first.
  */
 export async function passCronJob(context: Context, cronJob: string, edit?: (pod: any) => object): Promise<string> {
+  // Your own cluster may have another DNS server, whose settings are unknown.
+  const isCached = !(await keepsNothing(context.client).catch(() => false));
   const haveSettled = async () => {
     const { items: pods } = await context.client.get(context.path('pods'));
-    return !pods.some((pod: object) => isSettlingMember(pod, Date.now()));
+    return !pods.some((pod: object) => isSettlingMember(pod, Date.now(), isCached));
   };
   await context.until('the members to settle', LIMIT, haveSettled, 1000);
   const { succeeded, failedStep, log } = await runCronJob(context, cronJob, edit);
   ok(succeeded, `the step ${failedStep} of ${cronJob} has failed:\n${log.slice(-3000)}`);
   return log;
+}
+
+/** Runs the Job of a backup, and returns the name of its file in the bucket. */
+export function backUpToBucket(context: Context, cronJob: string): Promise<string> {
+  return context.forManifests(
+    EXAMPLE_BACKUP,
+    async () => /^Uploaded .*\/(\S+)\.$/m.exec(await passCronJob(context, cronJob))![1],
+  );
 }
 
 /** The log of a container, or nothing if it has not started. */

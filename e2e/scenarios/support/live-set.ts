@@ -65,7 +65,7 @@ export class LiveSet {
    * @param endings whether to record also when a pod starts to terminate
    */
   public follow(endings = false): Promise<PodHistory> {
-    return PodHistory.start(this.context, this.name, endings);
+    return this.context.onHost(() => PodHistory.start(this.context, this.name, endings));
   }
 
   /**

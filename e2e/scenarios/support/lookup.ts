@@ -54,11 +54,13 @@ export async function whenForgotten(context: Context, name: string): Promise<voi
 /**
  * Whether a pod is a member of a StatefulSet that a client may not reach yet. A DNS server can still have the address
  * of the pod that it has replaced. Its readiness can also change again, since a sidecar restarts once after a restore.
+ *
+ * @param isCached whether the cluster's DNS caches its answers
  */
-export function isSettlingMember({ metadata, status }: any, now: number): boolean {
+export function isSettlingMember({ metadata, status }: any, now: number, isCached: boolean): boolean {
   if (metadata.labels?.[POD_NAME_LABEL] === undefined) return false;
   const secondsSince = (time: string) => (now - Date.parse(time)) / 1000;
-  if (secondsSince(metadata.creationTimestamp) < UNTIL_PUBLISHED + KEPT) return true;
+  if (secondsSince(metadata.creationTimestamp) < UNTIL_PUBLISHED + (isCached ? KEPT : 0)) return true;
   const readiness = status.conditions?.find(({ type }: any) => type === 'Ready');
   return readiness !== undefined && secondsSince(readiness.lastTransitionTime) < UNTIL_PUBLISHED;
 }

@@ -6,10 +6,7 @@ const LIMIT = 300;
 
 /** Creates `<namespace>-<suffix>` with the labels and the nodes of the scenario's own namespace. It is removed at the end. */
 export async function otherNamespace(context: Context, suffix: string): Promise<Context> {
-  const { client, kubectl, nodes, rounds } = context;
-  const tell = (line: string) => context.step(line);
-  const other = new Context(`${context.namespace}-${suffix}`, client, kubectl, tell, { nodes, rounds });
-  other.defaults = context.defaults;
+  const other = context.inNamespace(`${context.namespace}-${suffix}`);
   const { labels, annotations } = await metadataOf(context);
   // A killed run may have left the namespace behind.
   await remove(other, labels);

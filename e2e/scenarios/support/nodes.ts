@@ -13,8 +13,10 @@ const LIMIT = 180;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
 /** The sorted names of the scenario's schedulable nodes. */
-export async function nodeNames(context: Context): Promise<readonly string[]> {
-  return (await schedulableNodes(context)).map(({ metadata }) => metadata.name).sort();
+export function nodeNames(context: Context): Promise<readonly string[]> {
+  return context.forManifests(['node-1', 'node-2', 'node-3'], async () =>
+    (await schedulableNodes(context)).map(({ metadata }) => metadata.name).sort(),
+  );
 }
 
 /** The scenario's nodes that are neither cordoned nor tainted. */

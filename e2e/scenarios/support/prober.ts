@@ -24,7 +24,7 @@ export class Prober {
    */
   public static async start(context: Context, pod: string, command: string): Promise<Prober> {
     const script = `while :; do echo "$(${command} | tr '\\n' ' ')-"; sleep ${EVERY / 1000}; done`;
-    const prober = new Prober(context, pod, script);
+    const prober = context.onHost(() => new Prober(context, pod, script));
     await context.started(`the first attempt of ${pod}`, 30, () => prober.attempts.length > 0);
     return prober;
   }

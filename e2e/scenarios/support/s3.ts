@@ -1,5 +1,6 @@
 import { join } from 'path';
 import { RESTRICTED } from './client-pod';
+import { EXAMPLE_BACKUP } from './jobs';
 import { Bucket, BucketCredentials, S3BucketOptions } from '../../../src';
 import { RCLONE } from '../../../src/servers/private/backups/bucket-steps';
 import { BUSYBOX } from '../../../src/servers/private/definition/containers';
@@ -66,7 +67,7 @@ export class S3Server {
   public static async start(context: Context): Promise<S3Server> {
     const folder = new PrivateFolder();
     const host = `s3.${context.namespace}.svc.cluster.local`;
-    const certificate = new Authority(folder).issue([host]);
+    const certificate = context.onHost(() => new Authority(folder)).issue([host]);
     folder.remove();
     const server = new S3Server(context, host, certificate['ca.crt']);
     await context.client.apply(serverObjects(context.namespace, certificate));
@@ -102,9 +103,11 @@ export class S3Server {
   }
 
   /** The names of the files in a folder of the bucket, such as `<namespace>/<server>`, in order. */
-  public async files(folder: string): Promise<string[]> {
-    const listing = await this.rclone('lsf', '--files-only', `:s3:${BUCKET}/${folder}/`);
-    return listing.split('\n').filter(Boolean).sort();
+  public files(folder: string): Promise<string[]> {
+    return this.context.forManifests(Array(4).fill(EXAMPLE_BACKUP), async () => {
+      const listing = await this.rclone('lsf', '--files-only', `:s3:${BUCKET}/${folder}/`);
+      return listing.split('\n').filter(Boolean).sort();
+    });
   }
 
   /** Runs a shell command in the S3 server's pod, where the rclone remote `:s3:` has all permissions. */

@@ -8,7 +8,7 @@ import type { Context } from '../runner/context';
 import type { Scenario } from '../runner/scenario';
 import { POSTGRES_PACKAGES } from '../servers/postgres/images';
 import { AZURITE, Emulator, type EmulatorKind, FAKE_GCS } from '../support/cloud-emulators';
-import { passCronJob } from '../support/jobs';
+import { backUpToBucket, passCronJob } from '../support/jobs';
 import { otherNamespace } from '../support/namespaces';
 
 export const azureBackups = scenario('azure-backups', AZURITE, SNIPPETS.azureBucket);
@@ -39,7 +39,7 @@ async function run(context: Context, store: Emulator, withBucket: Edit): Promise
     app.merge(what, (chart) => declareApp(chart, store, allOf(withBucket, ...edits)));
   const sql = (text: string, pod = 'postgres-0') => app.shell(pod, 'psql -XAt -d app -c "$1"', [text]);
   const rows = (pod?: string) => sql("SELECT string_agg(text, ' ' ORDER BY text) FROM notes", pod);
-  const backUp = async () => /^Uploaded .*\/(\S+)\.$/m.exec(await passCronJob(context, 'postgres-backup'))![1];
+  const backUp = () => backUpToBucket(context, 'postgres-backup');
 
   await store.giveKeys(context);
   await createPasswords(context);

@@ -49,12 +49,12 @@ function readOnlyVolume(symptom: RegExp, remount: Steps, settings?: Record<strin
     title: 'its volume turns read-only after an I/O error, and is mounted again',
     fresh: true,
     run: async (testBed) => {
-      const device = await provideDevice(testBed);
+      const device = await testBed.context.onHost(() => provideDevice(testBed));
       await testBed.create(settings && { settings });
       await testBed.verify();
       const pod = await testBed.set.pod(0);
       await testBed.risking('read-only', async () => {
-        writeFileSync(`/sys/fs/ext4/${basename(device)}/trigger_fs_error`, 'a test');
+        testBed.context.onHost(() => writeFileSync(`/sys/fs/ext4/${basename(device)}/trigger_fs_error`, 'a test'));
         await testBed.until(`the log to show ${symptom}`, async () => symptom.test(await testBed.log(pod.name)));
       });
       await remount(testBed);
@@ -68,7 +68,8 @@ const damagedLog: Fault = {
   run: async (testBed) => {
     const pod = await testBed.leader();
     const folder = await testBed.folderOf(testBed.claimOf(pod.ordinal));
-    const damage = async () => appendFileSync(newestFile(folder, /\.incr\.aof$/), 'stale bytes\r\n'.repeat(100));
+    const damage = async () =>
+      testBed.context.onHost(() => appendFileSync(newestFile(folder, /\.incr\.aof$/), 'stale bytes\r\n'.repeat(100)));
     await crashAndChangeDisk(testBed, 'damaged-log', pod, damage);
     const [, bytes] = await testBed.until('the log to name the setting', async () => {
       return /aof-load-corrupt-tail-max-size\D+(\d+)/.exec(await testBed.log(pod.name)) ?? undefined;

@@ -12,15 +12,15 @@ import { KUBE_ROUTER } from '../../harness/build/programs';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
 import { Library, releasedLibrary } from '../../package/release/released-sources';
 import { LAST_RELEASE } from '../../package/release/releases';
-import { ENFORCER_PACKAGES, Enforcer } from '../../servers/network-policies/enforcer';
+import { ENFORCER_PACKAGES } from '../../servers/network-policies/enforcer';
 import { Context } from '../runner/context';
-import { ourCluster } from '../runner/our-cluster';
 import { Scenario } from '../runner/scenario';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../servers/postgres/images';
 import { VERSIONS, serverImage as redisImage } from '../servers/redis/images';
 import { ARGO_CD, Deploy, Deployer, FLUX, PLAIN_APPLY, helm } from '../support/deployers';
 import { passCronJob } from '../support/jobs';
 import { LEAP_DAY } from '../support/leap-day';
+import { enforcePolicies } from '../support/enforced-policies';
 
 /** Stores random words, and prints each one that the server has confirmed. */
 const WRITER = `while sleep 1; do
@@ -117,13 +117,6 @@ async function run(context: Context, setting: Setting): Promise<void> {
   await release('the removal of restoreFrom', current);
   await assertHas(beforeBackup);
   enforcer?.check();
-}
-
-async function enforcePolicies(context: Context): Promise<Enforcer> {
-  const enforcer = new Enforcer({ kubeconfig: ourCluster()!.kubeconfig, namespace: context.namespace });
-  context.atEnd(() => enforcer.stop());
-  await enforcer.whenEnforcing();
-  return enforcer;
 }
 
 function scenario(id: string, setting: Setting): Scenario {

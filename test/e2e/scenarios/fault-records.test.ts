@@ -1,14 +1,12 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync } from 'fs';
+import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { ApiObject, Chart, JsonPatch } from 'cdk8s';
-import { PrivateFolder } from '../../../e2e/harness/process/private-folder';
-import { pause } from '../../../e2e/harness/process/wait';
 import { controlRows, faultsPage, faultsTable, noteInSentences } from '../../../e2e/harness/tables/faults-table';
-import { DRIVERS } from '../../../e2e/scenarios/servers/faults/drivers';
+import { DRIVERS as ALL_DRIVERS } from '../../../e2e/scenarios/servers/faults/drivers';
 import { longestPause } from '../../../e2e/scenarios/servers/faults/pause';
-import { FaultRecord, FaultRecords } from '../../../e2e/scenarios/servers/faults/records';
+import { FaultRecord, isAsExpected } from '../../../e2e/scenarios/servers/faults/records';
 import { serverHash } from '../../../e2e/scenarios/servers/faults/server-hash';
-import { faultsLeft } from '../../../e2e/scenarios/servers/faults/suite';
+import { SuiteOptions, faultScenarios } from '../../../e2e/scenarios/servers/faults/suite';
 import { Driver } from '../../../e2e/scenarios/servers/faults/test-bed';
 import { usualProps } from '../../../e2e/scenarios/servers/faults/usual-props';
 import * as containers from '../../../src/servers/private/definition/containers';
@@ -29,6 +27,8 @@ const RESULT: FaultRecord = {
   date: '2026-01-02',
 };
 
+/** The servers with a DNS cache have the same objects as those without. */
+const DRIVERS = ALL_DRIVERS.filter(({ needsDnsCache }) => !needsDnsCache);
 const driverOf = (id: string): Driver => DRIVERS.find((driver) => driver.id === id)!;
 const redis = driverOf('redis');
 
@@ -91,14 +91,10 @@ describe("the hash that detects outdated results of a server's fault tests", () 
       path.includes('.'),
     );
     expect(scripts.filter((path) => !read.has(path)).sort()).toEqual([
-      'bucket/bucket-files.sh',
-      'bucket/bucket.sh',
-      'bucket/stores.sh',
       'clients/url-encoded-password.sh',
       'clients/url-password.sh',
       'mariadb/source-server.sh',
       'mysql/databases.sh',
-      'mysql/load.sh',
       'mysql/source-server.sh',
       'mysql/source.sh',
       'mysql/verify.sh',
@@ -108,27 +104,18 @@ describe("the hash that detects outdated results of a server's fault tests", () 
       'nats/wait-for-volume.sh',
       'postgres/database.sql',
       'postgres/databases.sh',
-      'postgres/load.sh',
       'postgres/owner.sql',
       'postgres/reader.sql',
       'postgres/source.sh',
       'postgres/verify.sh',
       'postgres/writers.sql',
-      'recovery/bucket-series.sh',
-      'recovery/choose-backup.sh',
-      'recovery/exchange.sh',
-      'recovery/fetch-backup.sh',
-      'recovery/recovery.sh',
-      'recovery/roll-back.sh',
       'redis/cache.sh',
-      'redis/load.sh',
       'redis/source.sh',
       'redis/verify.sh',
       'restore/copy.sh',
       'restore/earlier-copy.sh',
       'restore/get.sh',
       'sql/grants.sh',
-      'trial/overdue.sh',
       'trial/trial-pvc.sh',
       'trial/trial.sh',
     ]);
@@ -139,6 +126,15 @@ describe("the hash that detects outdated results of a server's fault tests", () 
     ['CronJob', '/spec/jobTemplate/spec/template/spec/priorityClassName'],
   ])('a change of the pod template of the %s changes the hash', (kind, path) => {
     expect(serverHash(patchedRedis(kind, JsonPatch.add(path, 'high')))).not.toBe(serverHash(redis));
+  });
+
+  test.each([
+    ['PodDisruptionBudget', '/spec/maxUnavailable', 3],
+    ['Service', '/spec/publishNotReadyAddresses', false],
+    ['StatefulSet', '/spec/podManagementPolicy', 'OrderedReady'],
+    ['StatefulSet', '/spec/persistentVolumeClaimRetentionPolicy', { whenScaled: 'Delete' }],
+  ])('a change of the %s at %s changes the hash', (kind, path, value) => {
+    expect(serverHash(patchedRedis(kind, JsonPatch.add(path, value)))).not.toBe(serverHash(redis));
   });
 
   test('an annotation of the StatefulSet does not change the hash', () => {
@@ -154,12 +150,13 @@ describe('the page with the results of the fault tests', () => {
 
   test('the legend explains "out of date" only if a result is marked as out of date', () => {
     expect(faultsPage({ of: () => ({}) })).not.toContain('**Out of date**');
-    expect(faultsPage({ of: () => ({ update: RESULT }) })).toContain('**Out of date**');
+    expect(faultsPage({ of: (): any => ({ update: RESULT }) })).toContain('**Out of date**');
   });
 
   test.each<[string, Partial<FaultRecord>, string]>([
     ['passed with the current scripts', { hash: serverHash(redis) }, '✓'],
     ['passed after a pause in the writes', { hash: serverHash(redis), pause: 12 }, '✓ 12 s'],
+    ['passed with a known version', { hash: serverHash(redis), release: '0.17.0' }, '✓ with 0.17.0'],
     ['passed with older scripts', { hash: '0123456789abcdef' }, 'out of date'],
     ['passed and has no hash', {}, 'out of date'],
     ['failed with the current scripts', { passed: false, hash: serverHash(redis) }, '**failed**'],
@@ -235,82 +232,56 @@ describe('the pause in writes that the fault suite measures', () => {
   });
 });
 
-describe('recording the results of the fault suite', () => {
-  let folder: PrivateFolder;
-  let records: FaultRecords;
+describe('the faults that have had the expected result', () => {
+  const hash = serverHash(redis);
 
-  beforeEach(() => {
-    folder = new PrivateFolder();
-    records = new FaultRecords(folder.path);
-  });
-
-  afterEach(() => folder.remove());
-
-  test('a new result replaces only the earlier result for its fault, and is stored before the documentation page is updated', async () => {
-    const seen: string[][] = [];
-    const updatePage = () => void seen.push(Object.keys(records.of('redis')));
-    await records.add('redis', 'drain', RESULT, updatePage);
-    await records.add('redis', 'update', RESULT, updatePage);
-    await records.add('redis', 'drain', { ...RESULT, passed: false }, updatePage);
-    expect(records.of('redis')).toEqual({ drain: { ...RESULT, passed: false }, update: RESULT });
-    expect(seen).toEqual([['drain'], ['drain', 'update'], ['drain', 'update']]);
-  });
-
-  test('a new result drops the results of faults that the suite no longer has', async () => {
-    await records.add('redis', 'deleted', RESULT, () => undefined);
-    await records.add(
-      'redis',
-      'drain',
-      RESULT,
-      () => undefined,
-      (fault) => fault !== 'deleted',
-    );
-    expect(records.of('redis')).toEqual({ drain: RESULT });
-  });
-
-  test('a run waits while another process has the lock', async () => {
-    mkdirSync(folder.file('.lock'));
-    const added = records.add('redis', 'drain', RESULT, () => undefined);
-    await pause(120);
-    expect(records.of('redis')).toEqual({});
-    rmdirSync(folder.file('.lock'));
-    await added;
-    expect(records.of('redis')).toEqual({ drain: RESULT });
-  });
-
-  test('the lock is released when the page cannot be written', async () => {
-    const fail = () => {
-      throw new Error('the disk is full');
-    };
-    await expect(records.add('redis', 'drain', RESULT, fail)).rejects.toThrow('the disk is full');
-    expect(existsSync(folder.file('.lock'))).toBe(false);
-  });
-});
-
-describe('resuming a recording of the fault suite', () => {
-  test('a fault runs again unless it has passed with the current scripts', () => {
-    const hash = serverHash(redis);
-    const records = {
-      'first-start': { passed: true, hash },
-      'kill-all': { passed: false, hash },
-      'drain': { passed: true, hash: 'of-older-scripts' },
-      'update': { passed: true },
-    };
-    const chosen = ['scale', 'first-start', 'kill-all', 'drain', 'update'];
-    expect(faultsLeft(redis, records, chosen)).toEqual(['scale', 'kill-all', 'drain', 'update']);
+  test.each([
+    ['has passed with the current scripts is done', { passed: true, hash }, true],
+    ['has failed runs again', { passed: false, hash }, false],
+    ['has passed with older scripts runs again', { passed: true, hash: 'of-older-scripts' }, false],
+    ['has passed without a hash runs again', { passed: true }, false],
+    ['has never run is due', undefined, false],
+  ])('a fault that %s', (_, record, expected) => {
+    expect(isAsExpected(redis, 'drain', record)).toBe(expected);
   });
 
   test.each([
-    ['has lost writes is done', { passed: false, note: 'lacks 3 of 9 confirmed writes' }, []],
-    ['has lost nothing runs again', { passed: true }, ['empty-first']],
-    ['has failed for another reason runs again', { passed: false }, ['empty-first']],
-  ])('a control that %s', (_, result, left) => {
+    ['has lost writes is done', { passed: false, note: 'lacks 3 of 9 confirmed writes' }, true],
+    ['has lost nothing runs again', { passed: true }, false],
+    ['has failed for another reason runs again', { passed: false }, false],
+  ])('a control that %s', (_, result, expected) => {
     const control = driverOf('plain-redis');
-    const records = { 'empty-first': { ...result, hash: serverHash(control) } };
-    expect(faultsLeft(control, records, ['empty-first'])).toEqual(left);
+    expect(isAsExpected(control, 'empty-first', { ...result, hash: serverHash(control) })).toBe(expected);
+  });
+});
+
+describe('choosing faults', () => {
+  const chosen = (options: SuiteOptions) =>
+    faultScenarios(options).map(({ name, description, needsDnsCache }) => [
+      name,
+      description.split(' through ')[1],
+      needsDnsCache,
+    ]);
+
+  test('a fault that does not apply to the server is left out', () => {
+    expect(chosen({ servers: 'redis-single', faults: 'broken-replica,restore' })).toEqual([
+      ['faults-redis-single', 'restore', undefined],
+    ]);
   });
 
-  test('a fault that does not apply to the server is not left to run', () => {
-    expect(faultsLeft(driverOf('redis-single'), {}, ['broken-replica', 'quota', 'restore'])).toEqual(['restore']);
+  test("entries of the ledger give each server its own faults, in the suite's order", () => {
+    expect(chosen({ entries: 'faults-etcd/update,faults-redis/drain,faults-etcd/access' })).toEqual([
+      ['faults-redis', 'drain', undefined],
+      ['faults-etcd', 'access, update', undefined],
+    ]);
+  });
+
+  test('Postgres and Redis also meet four faults with a DNS cache, of which a single server has three', () => {
+    expect(chosen({ servers: 'all' }).filter(([, , needsDnsCache]) => needsDnsCache)).toEqual([
+      ['faults-redis-single-cached', 'kill-all, update, restore', true],
+      ['faults-postgres-single-cached', 'kill-all, update, restore', true],
+      ['faults-redis-cached', 'empty-first, kill-all, update, restore', true],
+      ['faults-postgres-cached', 'empty-first, kill-all, update, restore', true],
+    ]);
   });
 });

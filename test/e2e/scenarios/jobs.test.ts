@@ -14,10 +14,11 @@ describe('a Job that a scenario expects to succeed', () => {
   }
 
   /** A cluster with this pod, in which the Jobs end with these exit codes. A wait fails unless it is over at once. */
-  function cluster(running: object, exitCodes: readonly number[]) {
+  function cluster(running: object, exitCodes: readonly number[], Corefile = 'cache 30') {
     let jobs = 0;
     const get = async (path: string) => {
       const exitCode = exitCodes[jobs - 1];
+      if (path.endsWith('/coredns')) return { data: { Corefile } };
       if (path === 'pods') return { items: [running] };
       if (path.includes('cronjobs/')) return { metadata: {}, spec: { jobTemplate: { spec: { template: {} } } } };
       if (path.includes('jobs/')) return { status: exitCode === 0 ? { succeeded: 1 } : { failed: 1 } };
@@ -39,6 +40,11 @@ describe('a Job that a scenario expects to succeed', () => {
   ])('waits for a member that %s', async (_, created, changed) => {
     const passed = passCronJob(cluster(pod(MEMBER, created, changed), [0]), 'db-backup');
     await expect(passed).rejects.toThrow('still waiting for the members to settle');
+  });
+
+  test('does not wait for cached answers to expire if the cluster caches none', async () => {
+    const withoutCache = 'cache 30 {\n disable success cluster.local\n disable denial cluster.local\n}';
+    expect(await passCronJob(cluster(pod(MEMBER, 20, 20), [0], withoutCache), 'db-backup')).toBe('attempt 1');
   });
 
   test('does not wait for a new pod that belongs to no StatefulSet', async () => {

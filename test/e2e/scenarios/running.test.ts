@@ -341,6 +341,15 @@ describe('the scenario runner', () => {
     ]);
   });
 
+  test('passes on each result at once, and starts nothing after the given time', async () => {
+    const until = new Date(Date.now() + 60_000);
+    const seen: string[] = [];
+    const last = scenario('last', async () => void until.setTime(0));
+    const onResult = async ({ scenario: name }: { scenario: string }) => void seen.push(name);
+    await runAll([scenario('first'), last, scenario('too-late')], place(), quiet, { until, onResult });
+    expect(seen).toEqual(['first', 'last']);
+  });
+
   test('starts and retries nothing more once it is asked to stop', async () => {
     const at = place();
     let asked = false;

@@ -4,14 +4,13 @@ import type { Context } from '../../../e2e/scenarios/runner/context';
 import { DRIVERS } from '../../../e2e/scenarios/servers/faults/drivers';
 import { Driver, TestBed } from '../../../e2e/scenarios/servers/faults/test-bed';
 
-// These would start OpenSSL and a process that guards the folder.
+// This would start a process that guards the folder.
 jest.mock('../../../e2e/harness/process/private-folder');
-jest.mock('../../../e2e/scenarios/servers/faults/authority');
 
 /** Whether a member is found to wait for help, if the StatefulSet is complete or not at each successive look. */
 function waitsForHelp(completeness: boolean[], log: string): Promise<boolean> {
   const until: Context['until'] = (what, _seconds, probe) => waitFor(what, 5, probe, 1);
-  const context = { until, atEnd: () => undefined } as unknown as Context;
+  const context = { until, atEnd: () => undefined, onHost: () => undefined } as unknown as Context;
   const testBed = new TestBed(context, { name: 'redis' } as Driver, 'node-1', 'client');
   jest.spyOn(testBed, 'isComplete').mockImplementation(async () => completeness.shift() ?? false);
   jest.spyOn(testBed, 'log').mockResolvedValue(log);
@@ -34,7 +33,7 @@ describe('the fault suite recognizes this checkout in a copy of its module, whic
   function renderedWithCopy(id: string): string {
     const app = new App();
     const synth = (declare: (chart: Chart) => unknown) => declare(new Chart(app, 'scenario', { namespace: 'faults' }));
-    const context = { synth, atEnd: () => undefined } as unknown as Context;
+    const context = { synth, atEnd: () => undefined, onHost: () => undefined } as unknown as Context;
     const driver = DRIVERS.find((each) => each.id === id)!;
     const testBed = new TestBed(context, driver, 'node-1', 'client');
     testBed.library = { ...testBed.library };

@@ -81,13 +81,15 @@ async function scaled(context: Context, known: readonly Replica[]): Promise<void
 async function follow(context: Context): Promise<readonly string[]> {
   const reported = new Set<string>();
   const events: string[] = [];
-  const started = await Follow.start(context.client, context.path('pods'), (pod, change) => {
-    const { name, deletionTimestamp } = pod.metadata;
-    const event = `${change === 'DELETED' ? 'deleted' : deletionTimestamp ? 'ending' : isReady(pod) ? 'ready' : 'created'} ${name}`;
-    if (!name.startsWith('web-deployment-') || reported.has(event)) return;
-    reported.add(event);
-    events.push(event);
-  });
+  const started = await context.onHost(() =>
+    Follow.start(context.client, context.path('pods'), (pod, change) => {
+      const { name, deletionTimestamp } = pod.metadata;
+      const event = `${change === 'DELETED' ? 'deleted' : deletionTimestamp ? 'ending' : isReady(pod) ? 'ready' : 'created'} ${name}`;
+      if (!name.startsWith('web-deployment-') || reported.has(event)) return;
+      reported.add(event);
+      events.push(event);
+    }),
+  );
   context.atEnd(async () => started.stop());
   // The watch first reports the existing pods, which are not new events.
   events.length = 0;

@@ -18,7 +18,7 @@ export const webOrder: Scenario = {
   packages: NGINX_PACKAGES,
   disturbs: true,
   run: async (context) => {
-    const history = await PodHistory.start(context, 'web');
+    const history = await context.onHost(() => PodHistory.start(context, 'web'));
     const set = await startRendered(context, example(context, WebChart));
     deepStrictEqual(await history.whenRecorded(6), [
       'created 0',

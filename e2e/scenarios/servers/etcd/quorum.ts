@@ -13,7 +13,7 @@ export const etcdQuorum: Scenario = {
     'etcd starts together, a replaced member is the same member, and an eviction or an update loses no acknowledged write',
   ...OF_ETCD,
   run: async (context) => {
-    const start = await PodHistory.start(context, 'etcd');
+    const start = await context.onHost(() => PodHistory.start(context, 'etcd'));
     const set = await startExample(context, EtcdChart);
     // All pods are created before any is ready, but their order is not guaranteed.
     deepStrictEqual((await start.whenRecorded(6)).slice(0, 3).sort(), ['created 0', 'created 1', 'created 2']);

@@ -31,7 +31,7 @@ export async function volumeOf(context: Context, claim: string): Promise<NodeVol
   const { volumeName } = (await context.client.get(context.path(`persistentvolumeclaims/${claim}`))).spec;
   const { spec } = await context.client.get(`/api/v1/persistentvolumes/${volumeName}`);
   const [node] = spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values;
-  const nodePid = containerdPid(nodeFolder(node));
+  const nodePid = context.onHost(() => containerdPid(nodeFolder(node)));
   return { path: spec.local.path, nodePid, folder: join('/proc', nodePid, 'root', spec.local.path) };
 }
 
@@ -42,7 +42,11 @@ function volumeOfMember(owner: DiskOwner, ordinal: number): Promise<NodeVolume> 
 /** A copy of a member's volume, as a snapshot of the storage system would be. */
 export class DiskCopy {
   /** The member must be stopped or frozen, or the copied files would be inconsistent. */
-  public static async of(owner: DiskOwner, ordinal: number): Promise<DiskCopy> {
+  public static of(owner: DiskOwner, ordinal: number): Promise<DiskCopy> {
+    return owner.context.onHost(() => DiskCopy.take(owner, ordinal));
+  }
+
+  private static async take(owner: DiskOwner, ordinal: number): Promise<DiskCopy> {
     const copy = new DiskCopy(owner, ordinal, owner.folder.file(`disk-${ordinal}`));
     rmSync(copy.path, { recursive: true, force: true });
     runTool('cp', '--archive', (await volumeOfMember(owner, ordinal)).folder, copy.path);
@@ -78,7 +82,8 @@ export class SmallDisk {
   /** The member must be stopped. */
   public static async of(owner: DiskOwner, ordinal: number): Promise<SmallDisk> {
     const copy = await DiskCopy.of(owner, ordinal);
-    const disk = new SmallDisk(await volumeOfMember(owner, ordinal));
+    const volume = await volumeOfMember(owner, ordinal);
+    const disk = owner.context.onHost(() => new SmallDisk(volume));
     disk.mount('--types', 'tmpfs', '--options', `size=${ROOMY}`, 'disk');
     await copy.putBack();
     return disk;

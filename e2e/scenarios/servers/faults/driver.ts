@@ -15,7 +15,7 @@ export type TestedServer = Pick<StatefulServer, 'workload' | 'connect' | 'tlsNam
 
 /** Adapts one server to the fault suite. Use the alias `Driver` from test-bed.ts. */
 export interface DriverOf<TestBed> {
-  /** The server's name in `--servers`, which is also the name of its file of results. */
+  /** The server's name in `--servers`, which also names its section of the ledger. */
   readonly id: string;
   /** The heading of the server's column in the fault table. */
   readonly title: string;
@@ -30,6 +30,8 @@ export interface DriverOf<TestBed> {
   readonly control?: boolean;
   /** The common faults in which a control must lose confirmed writes. The run fails if no write is lost. */
   readonly losesWritesIn?: readonly string[];
+  /** Whether the faults run while the cluster's DNS caches its answers for 30 seconds. */
+  readonly needsDnsCache?: boolean;
   readonly hasBackups?: boolean;
   /** Whether the class supports `backup.whenEmpty`. */
   readonly restoresItself?: boolean;
@@ -37,8 +39,6 @@ export interface DriverOf<TestBed> {
   readonly runsAloneInCopy?: boolean;
   /** The name of the administrator, if change-password.sh needs it. */
   readonly administrator?: string;
-  /** The first release that has the class, if that is later than the first release with server classes. */
-  readonly firstRelease?: string;
   /** A command that succeeds in a Job with the server's image, if that image has no shell. */
   readonly jobCommand?: string[];
   /** The number of members; three when absent. */

@@ -1,112 +1,40 @@
 import { ok, strictEqual } from 'assert';
 import { fromNewestBackup } from './newest-backup';
-import { updateProtectedWorkload, updateRootWorkload } from './root-workload';
 import { Fault, TestBed } from './test-bed';
 import { usualProps } from './usual-props';
-import { BackupOptions, ImageFacts, PlatformDefaultsOptions, RestoreSource, WhenEmpty } from '../../../../src';
+import { BackupOptions, ImageFacts, RestoreSource, WhenEmpty } from '../../../../src';
 import { JOB_OF_LABEL } from '../../../../src/model/identity/labels';
 import { releasedLibrary } from '../../../package/release/released-sources';
 import { LAST_RELEASE } from '../../../package/release/releases';
-import { passCronJob } from '../../support/jobs';
+import { backUpToBucket } from '../../support/jobs';
 import { otherNamespace } from '../../support/namespaces';
 import { restart } from '../../support/rollout';
-import { S3Server, earlierRcloneImage, s3Images } from '../../support/s3';
-
-interface Release {
-  readonly version: string;
-  /** The servers for which this release introduced a stored format. The last release applies to all. */
-  readonly appliesTo?: Fault['appliesTo'];
-  /** Whether the fault also covers the files that this release writes into a bucket. */
-  readonly withBucket?: boolean;
-  /** The `PlatformDefaults` with which the server runs before and after the update. */
-  readonly defaults?: PlatformDefaultsOptions;
-  /** Whether the program calls `restrictNetwork()`. */
-  readonly restrictsNetwork?: boolean;
-  /** Whether the program states a fact about the server's image. */
-  readonly statesFacts?: boolean;
-  /** Whether the program calls `addPodFile()`, and the server is later scaled to zero and back. */
-  readonly hasPodFile?: boolean;
-  /** Whether the program calls `addJob()`. */
-  readonly hasJob?: boolean;
-  /** Whether the program writes the result of `otherPeers()` into a file of each pod. */
-  readonly hasPeersFile?: boolean;
-  /** Whether the program also has a workload with `runAs: 0` and an accepted hazard. */
-  readonly hasRootWorkload?: boolean;
-  /** Whether the program also has a workload with `PodDefaults.baseline()` and `deletionProtection`. */
-  readonly hasProtectedWorkload?: boolean;
-}
-
-const TEAM = { 'example.com/team': 'shop' };
-/** These defaults change the pods in which the current scripts must work. */
-const DEFAULTS: PlatformDefaultsOptions = { labels: TEAM, podLabels: TEAM, readOnlyRootFilesystem: true };
+import { S3Server, s3Images } from '../../support/s3';
 
 const POD_FILE = { path: '/etc/member.conf', template: 'pod={name}\n' };
 const PEERS_FILE = '/etc/other-peers';
 const JOB_COMMAND = ['sh', '-c', 'true'];
 
-const SQL_SERVERS = /^(postgres|mysql|mariadb)/;
-
-/**
- * The last release, and each one that introduced something that servers store, oldest first. A release that stores
- * nothing new leaves the same files behind as the one before it.
- */
-const RELEASES: readonly Release[] = [
-  // The volumes, and the backups on a PVC.
-  { version: '0.3.0', appliesTo: ({ firstRelease }) => firstRelease === undefined },
-  // The history of the SQL servers and of Redis, and the time at which Kafka last used its disk.
-  { version: '0.4.0', appliesTo: ({ id }) => /^(postgres|mysql|redis|valkey|kafka)/.test(id) },
-  // The volumes of MariaDB, and the markers .loaded and .used in a bucket. The names of the backups there are those of 0.4.0.
-  { version: '0.5.0', appliesTo: ({ hasBackups }) => hasBackups === true, withBucket: true },
-  // The markers .restored.
-  {
-    version: '0.6.0',
-    appliesTo: ({ restoresItself }) => restoresItself === true,
-    withBucket: true,
-    defaults: DEFAULTS,
-  },
-  // The files .empty-tables, and the warnings at the end of a dump.
-  { version: '0.11.0', appliesTo: ({ id }) => SQL_SERVERS.test(id), withBucket: true, hasRootWorkload: true },
-  // The files .dump-1 and .dump-2.
-  { version: '0.12.0', appliesTo: ({ id }) => SQL_SERVERS.test(id), withBucket: true, hasProtectedWorkload: true },
-  // The origins on a backup PVC, and the receipts of etcd.
-  { version: '0.15.0', appliesTo: ({ hasBackups }) => hasBackups === true, withBucket: true },
-  // The file bucket-folder, and the origins that a backup PVC has accepted.
-  {
-    version: '0.16.0',
-    withBucket: true,
-    restrictsNetwork: true,
-    statesFacts: true,
-    hasPodFile: true,
-    hasJob: true,
-    hasPeersFile: true,
-  },
-];
-
-/** Each release is a fault of its own, so that an interrupted recording can be resumed. */
-export const RELEASE_FAULTS: readonly Fault[] = RELEASES.map((release) => ({
-  name: `from-${release.version}`,
-  title: `a server of ${release.version} gets the current manifests, and its backups are restored`,
+/** The part `stored-data` opens what the earlier releases have stored. */
+export const FROM_LAST_RELEASE: Fault = {
+  name: `from-${LAST_RELEASE}`,
+  title: `a server of ${LAST_RELEASE} gets the current manifests, and its backups are restored`,
   fresh: true,
   replacesServer: true,
-  appliesTo: release.appliesTo,
-  images: ({ hasBackups }) => (hasBackups ? [...s3Images(), earlierRcloneImage()] : []),
-  run: (testBed) => updateFrom(testBed, release),
-}));
+  images: ({ hasBackups }) => (hasBackups ? s3Images() : []),
+  run: updateFromLastRelease,
+};
 
-async function updateFrom(testBed: TestBed, release: Release): Promise<void> {
-  testBed.defaults = release.defaults;
-  testBed.restrictsNetwork = release.restrictsNetwork ?? false;
-  testBed.imageFacts = release.statesFacts ? factsAbout(testBed) : undefined;
-  testBed.podFile = release.hasPodFile ? POD_FILE : undefined;
-  testBed.peersFile = release.hasPeersFile ? PEERS_FILE : undefined;
-  testBed.job = release.hasJob ? { command: testBed.driver.jobCommand ?? JOB_COMMAND } : undefined;
+/** The program also uses the features that add something to the server's pods or beside them. */
+async function updateFromLastRelease(testBed: TestBed): Promise<void> {
+  testBed.restrictsNetwork = true;
+  testBed.imageFacts = factsAbout(testBed);
+  testBed.podFile = POD_FILE;
+  testBed.peersFile = PEERS_FILE;
+  testBed.job = { command: testBed.driver.jobCommand ?? JOB_COMMAND };
   try {
-    if (release.hasRootWorkload) await updateRootWorkload(testBed.context, releasedLibrary(release.version));
-    if (release.hasProtectedWorkload) await updateProtectedWorkload(testBed.context, releasedLibrary(release.version));
-    if (release.withBucket && testBed.driver.hasBackups) await updateWithBucket(testBed, release);
-    else await update(testBed, release);
+    await (testBed.driver.hasBackups ? updateWithBucket(testBed) : update(testBed));
   } finally {
-    testBed.defaults = undefined;
     testBed.restrictsNetwork = false;
     testBed.imageFacts = undefined;
     testBed.podFile = undefined;
@@ -127,31 +55,29 @@ export function backupWith({ driver }: TestBed, options: Partial<BackupOptions>)
   return { ...usualProps(driver).backup!, ...options };
 }
 
-async function startReleased(testBed: TestBed, { version }: Release, backup?: BackupOptions): Promise<void> {
-  testBed.library = releasedLibrary(version);
+async function startReleased(testBed: TestBed, backup?: BackupOptions): Promise<void> {
+  testBed.library = releasedLibrary(LAST_RELEASE);
   await testBed.create({ backup });
   await testBed.verify();
   await testBed.driver.whenFormed?.(testBed);
 }
 
 /** Updates the library under a running server, and then restores the backup that the release has left on the PVC. */
-async function update(testBed: TestBed, release: Release, backup = usualProps(testBed.driver).backup): Promise<void> {
+async function update(testBed: TestBed, backup = usualProps(testBed.driver).backup): Promise<void> {
   const { driver, library } = testBed;
   const usual = usualProps(driver);
-  await startReleased(testBed, release, backup);
+  await startReleased(testBed, backup);
   const saved = Date.now();
   if (driver.hasBackups) await testBed.runPage('backup');
 
-  const releasedJob = release.hasJob && (await completedJob(testBed));
+  const releasedJob = await completedJob(testBed);
   testBed.library = library;
-  if (release.version === LAST_RELEASE) await restartWithCurrentScripts(testBed);
+  await restartWithCurrentScripts(testBed);
   await testBed.apply();
   await testBed.verify();
-  if (releasedJob) {
-    strictEqual(await completedJob(testBed), releasedJob, 'the update of the library has run the Job again');
-  }
-  if (release.hasPeersFile) await expectOtherPeers(testBed);
-  if (release.hasPodFile) await scaleToZeroAndBack(testBed);
+  strictEqual(await completedJob(testBed), releasedJob, 'the update of the library has run the Job again');
+  await expectOtherPeers(testBed);
+  await scaleToZeroAndBack(testBed);
   if (!driver.hasBackups) return;
 
   await testBed.destroy();
@@ -207,24 +133,24 @@ async function scaleToZeroAndBack(testBed: TestBed): Promise<void> {
   }
 }
 
-async function updateWithBucket(testBed: TestBed, release: Release): Promise<void> {
+async function updateWithBucket(testBed: TestBed): Promise<void> {
   const s3 = await S3Server.start(await otherNamespace(testBed.context, 's3'));
   await s3.giveKeys(testBed.context);
-  testBed.context.step(`from the files of ${release.version} in a bucket`);
-  await (testBed.driver.restoresItself ? followReleasedMarkers : restoreReleasedBackup)(testBed, release, s3);
+  testBed.context.step(`from the files of ${LAST_RELEASE} in a bucket`);
+  await (testBed.driver.restoresItself ? followReleasedMarkers : restoreReleasedBackup)(testBed, s3);
   // A bucket adds a container to the pods of a server that restores itself. The prefix makes this a new server.
-  testBed.context.step(`from a running server of ${release.version}`);
-  await update(testBed, release, backupWith(testBed, { bucket: s3.bucket({ prefix: 'running' }) }));
+  testBed.context.step(`from a running server of ${LAST_RELEASE}`);
+  await update(testBed, backupWith(testBed, { bucket: s3.bucket({ prefix: 'running' }) }));
 }
 
 /** Makes a backup, and returns its name in the bucket. */
-export async function backUp({ context, driver }: TestBed): Promise<string> {
-  return /^Uploaded .*\/(\S+)\.$/m.exec(await passCronJob(context, `${driver.name}-backup`))![1];
+export function backUp({ context, driver }: TestBed): Promise<string> {
+  return backUpToBucket(context, `${driver.name}-backup`);
 }
 
-async function restoreReleasedBackup(testBed: TestBed, release: Release, s3: S3Server): Promise<void> {
+async function restoreReleasedBackup(testBed: TestBed, s3: S3Server): Promise<void> {
   const { library } = testBed;
-  await startReleased(testBed, release, backupWith(testBed, { bucket: s3.bucket() }));
+  await startReleased(testBed, backupWith(testBed, { bucket: s3.bucket() }));
   const saved = Date.now();
   await backUp(testBed);
 
@@ -240,23 +166,18 @@ async function restoreReleasedBackup(testBed: TestBed, release: Release, s3: S3S
  * The release makes two backups and goes back to the first, which it marks in the bucket. The current scripts get
  * nothing but those files.
  */
-async function followReleasedMarkers(testBed: TestBed, release: Release, s3: S3Server): Promise<void> {
+async function followReleasedMarkers(testBed: TestBed, s3: S3Server): Promise<void> {
   const { context, driver, library, writer } = testBed;
   const backup = (whenEmpty: WhenEmpty) => backupWith(testBed, { bucket: s3.bucket(), keep: 7, whenEmpty });
   const loseVolumes = async (saved: number, whenEmpty: WhenEmpty) => {
     await testBed.destroy();
     writer.forgetSince(saved);
-    if (testBed.library !== library) {
-      // Up to 0.7.0, the ConfigMaps follow the StatefulSet, so a new pod could read the old choice (see slow-apply.ts).
-      const { objects } = testBed.render({ backup: backup(whenEmpty) });
-      await context.client.apply(objects.filter(({ kind }) => kind === 'ConfigMap'));
-    }
     await testBed.apply({ backup: backup(whenEmpty) });
     await testBed.verify();
   };
 
-  const released = releasedLibrary(release.version).WhenEmpty;
-  await startReleased(testBed, release, backup(released.restoreNewest()));
+  const released = releasedLibrary(LAST_RELEASE).WhenEmpty;
+  await startReleased(testBed, backup(released.restoreNewest()));
   const savedFirst = Date.now();
   const file = await backUp(testBed);
   await testBed.verify();

@@ -56,9 +56,7 @@ export function namespaceCopy(options: NamespaceCopyOptions = {}): Fault {
 
 function chosenRelease(): TestBed['library'] | undefined {
   const release = process.env.E2E_RELEASE;
-  if (!release) return undefined;
-  ok(!process.argv.includes('--record'), 'a recorded run must use the current scripts: unset E2E_RELEASE');
-  return releasedLibrary(release);
+  return release ? releasedLibrary(release) : undefined;
 }
 
 function withAddedDatabase(driver: Driver): Driver {

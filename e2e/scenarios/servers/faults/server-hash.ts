@@ -12,39 +12,37 @@ const NAMESPACE = 'faults';
 
 const hashes = new WeakMap<Declaration, string>();
 
-/** A hash of the scripts and the pod templates that the fault suite runs for a server. It needs no cluster. */
+/** A hash of the scripts and the specs of all objects that the fault suite runs for a server. It needs no cluster. */
 export function serverHash(driver: Declaration): string {
   if (!hashes.has(driver)) {
-    const parts = testedProps(driver).map((props) => scriptsAndTemplates(driver, props));
+    const parts = testedProps(driver).map((props) => contentsOf(driver, props));
     hashes.set(driver, createHash('sha256').update(JSON.stringify(parts, withSortedKeys)).digest('hex').slice(0, 16));
   }
   return hashes.get(driver)!;
 }
 
-/** The scripts and the pods of a restore are rendered only with `restoreFrom`. */
+/** The scripts and the pods of a restore are rendered only with `restoreFrom`, and those of a bucket only with one. */
 function testedProps(driver: Declaration): TestBedProps[] {
   const usual = usualProps(driver);
   if (!driver.hasBackups) return [usual];
-  return [usual, { ...usual, restoreFrom: library.RestoreSource.fromClaim(`${driver.name}-backup`) }];
+  const bucket = library.Bucket.s3({ name: 'backups', credentials: library.BucketCredentials.fromSecretName('keys') });
+  return [
+    usual,
+    { ...usual, restoreFrom: library.RestoreSource.fromClaim(`${driver.name}-backup`) },
+    { ...usual, backup: { ...usual.backup!, bucket }, restoreFrom: library.RestoreSource.fromBucket(bucket) },
+  ];
 }
 
-/** The content of each ConfigMap and each pod template, by the kind and the name of its object. */
-function scriptsAndTemplates(driver: Declaration, props: TestBedProps): Record<string, unknown> {
+/** Each object without its metadata, by its kind and name. */
+function contentsOf(driver: Declaration, props: TestBedProps): Record<string, unknown> {
   const chart = new Chart(new App(), 'scenario', { namespace: NAMESPACE });
   driver.declare(chart, driver.name, props, library);
-  const parts: Record<string, unknown> = {};
   // Unlike chart.toJson(), this does not print the warnings of the deprecated declarations.
   const objects = chart.node
     .findAll()
     .filter(ApiObject.isApiObject)
     .map((object) => object.toJson());
-  for (const { kind, metadata, data, spec } of objects) {
-    const podTemplate = spec?.template ?? spec?.jobTemplate?.spec.template;
-    const part = kind === 'ConfigMap' ? data : podTemplate;
-    // The only Job binds the PVC of the backups. What it runs is in the ConfigMap.
-    if (part && kind !== 'Job') parts[`${kind}/${metadata.name}`] = part;
-  }
-  return parts;
+  return Object.fromEntries(objects.map(({ kind, metadata, ...content }) => [`${kind}/${metadata.name}`, content]));
 }
 
 /** The order of keys means nothing to Kubernetes. */

@@ -1,14 +1,14 @@
 import { DRIVERS } from './drivers';
 import { faultsOf, whySkipped } from './faults';
 import { longestPause } from './pause';
-import { FaultRecord, FaultRecords } from './records';
 import { serverHash } from './server-hash';
 import { Driver, Fault, TestBed } from './test-bed';
 import * as thisCheckout from '../../../../src';
 import { BUSYBOX } from '../../../../src/servers/private/definition/containers';
 import { busybox } from '../../../harness/images/library';
+import { faultsSection } from '../../../harness/ledger/ledger';
+import { idOf } from '../../../harness/ledger/stale';
 import { Ended } from '../../../harness/process/wait';
-import { writeFaultsPage } from '../../../harness/tables/faults-table';
 import { Context } from '../../runner/context';
 import { Scenario } from '../../runner/scenario';
 import { nodeNames, uncordon } from '../../support/nodes';
@@ -19,12 +19,17 @@ export interface SuiteOptions {
   readonly servers?: string;
   /** Names of faults, with commas between them; all when absent. */
   readonly faults?: string;
-  /** Whether each result is written into docs/measured/servers and docs/measured/faults.md. */
-  readonly record?: boolean;
-  /** Whether to leave out the faults whose record is up to date and has the expected result. */
-  readonly resume?: boolean;
+  /** Faults by their ids in the ledger, with commas between them. This replaces `servers` and `faults`. */
+  readonly entries?: string;
+  /** No fault begins after this time. */
+  readonly until?: Date;
   /** The only group of nodes that is used, so that several runs can share a cluster. */
   readonly group?: number;
+}
+
+interface FaultOptions extends SuiteOptions {
+  /** Whether each fault has an entry in the ledger. Otherwise, the scenario has one. */
+  readonly isRecorded?: boolean;
 }
 
 /** One scenario for each chosen server. The faults share one StatefulSet, because starting a server takes longest. */
@@ -32,35 +37,21 @@ export function faultScenarios(options: SuiteOptions): Scenario[] {
   const drivers = options.servers === 'all' ? DRIVERS : named(DRIVERS, ({ id }) => id, options.servers);
   const offered = new Set(drivers.flatMap((driver) => faultsOf(driver)).map(({ name }) => name));
   const names = options.faults === undefined ? undefined : named([...offered], String, options.faults);
-  if (!options.resume) return drivers.map((driver) => faultScenario(driver, names, options));
+  const entries = options.entries?.split(',');
+  const isEntry = (driver: Driver, name: string) =>
+    entries?.includes(idOf({ section: faultsSection(driver.id), name })) ?? true;
   const scenarios = drivers.flatMap((driver) => {
-    const left = faultsLeft(driver, new FaultRecords().of(driver.id), names);
-    return left.length === 0 ? [] : [faultScenario(driver, left, options)];
+    const chosen = applicableFaults(driver, names)
+      .map(({ name }) => name)
+      .filter((name) => isEntry(driver, name));
+    return chosen.length === 0 ? [] : [faultScenario(driver, chosen, { ...options, isRecorded: true })];
   });
-  if (scenarios.length === 0) throw new Error('no fault is left to run; leave out --resume to repeat recorded ones');
+  if (scenarios.length === 0) throw new Error('none of these faults applies to one of these servers');
   return scenarios;
 }
 
-/** The names of the chosen faults whose record is missing, out of date or not the expected result, in order. */
-export function faultsLeft(
-  driver: Driver,
-  records: Readonly<Record<string, Pick<FaultRecord, 'passed' | 'note' | 'hash'>>>,
-  names?: readonly string[],
-): string[] {
-  const hash = serverHash(driver);
-  const isDone = (name: string) => {
-    if (records[name]?.hash !== hash) return false;
-    const { passed, note } = records[name];
-    // A control must lose writes, and a failed run has a note only if it has lost some.
-    return driver.losesWritesIn?.includes(name) ? !passed && note !== undefined : passed;
-  };
-  return applicableFaults(driver, names)
-    .map(({ name }) => name)
-    .filter((name) => !isDone(name));
-}
-
 /** @param names the faults to run, in order; all faults if undefined */
-export function faultScenario(driver: Driver, names?: readonly string[], options: SuiteOptions = {}): Scenario {
+export function faultScenario(driver: Driver, names?: readonly string[], options: FaultOptions = {}): Scenario {
   const faults = applicableFaults(driver, names);
   if (faults.length === 0) throw new Error(`none of these faults applies to ${driver.id}`);
   return {
@@ -76,11 +67,12 @@ export function faultScenario(driver: Driver, names?: readonly string[], options
     ],
     packages: driver.packages,
     ours: true,
-    run: (context) => runFaults(context, driver, faults, options.record ?? false),
+    needsDnsCache: driver.needsDnsCache,
+    run: (context) => runFaults(context, driver, faults, options),
   };
 }
 
-function applicableFaults(driver: Driver, names?: readonly string[]): readonly Fault[] {
+export function applicableFaults(driver: Driver, names?: readonly string[]): readonly Fault[] {
   return chosenFaults(driver, names).filter((fault) => whySkipped(driver, fault) === undefined);
 }
 
@@ -108,7 +100,7 @@ async function runFaults(
   context: Context,
   driver: Driver,
   faults: readonly Fault[],
-  recording: boolean,
+  { isRecorded, until }: FaultOptions,
 ): Promise<void> {
   // The library reads each script once, so the pods get the scripts of this moment even if a file is edited during the run.
   const hash = serverHash(driver);
@@ -118,6 +110,10 @@ async function runFaults(
   const failures = new Map<string, string>();
   let [version, isReusable] = ['', false];
   for (const fault of faults) {
+    if (until !== undefined && new Date() > until) {
+      context.step(`the time is up, so ${fault.name} and the faults after it have not run`);
+      break;
+    }
     if (!isReusable && !fault.fresh) {
       await testBed.create();
       await testBed.verify();
@@ -134,11 +130,11 @@ async function runFaults(
       );
       // A fault that creates its own server may leave one with other props, such as a server without TLS.
       isReusable = passed && !fault.fresh;
-      if (!recording) return;
-      const date = start.toISOString().slice(0, 10);
+      if (!isRecorded) return;
+      const date = start.toISOString();
       const result = { passed, note, writes, seconds, pause, version, kubernetes, date, hash };
-      const exists = (name: string) => faultsOf(driver).some((each) => each.name === name);
-      await new FaultRecords().add(driver.id, fault.name, result, writeFaultsPage, exists);
+      const exists = (name: string) => applicableFaults(driver, [name]).length > 0;
+      await context.recorder?.add(faultsSection(driver.id), fault.name, result, exists);
     };
     const expectsLoss = driver.losesWritesIn?.includes(fault.name) ?? false;
     testBed.notes.clear();

@@ -1,14 +1,12 @@
 import { ok } from 'assert';
 import { writeFileSync } from 'fs';
 import { text } from 'stream/consumers';
-import { setTimeout } from 'timers/promises';
 import { Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Authority } from './authority';
 import { volumeOf } from './disks';
 import type { DriverOf, FaultOf, TestedServer, TestBedProps } from './driver';
 import { filledIn, pageBlock } from './page-commands';
-import { isThisCheckout } from './this-checkout';
 import { acceptUntestedBackups, usualProps } from './usual-props';
 import { Writer } from './writer';
 import * as thisCheckout from '../../../../src';
@@ -52,8 +50,6 @@ export class TestBed {
   public set!: LiveSet;
   /** The version of the library that renders the server: this checkout or an earlier release. */
   public library: Library = thisCheckout;
-  /** The `PlatformDefaults` of the server's chart. The library that renders the server must add them itself. */
-  public defaults?: thisCheckout.PlatformDefaultsOptions;
   /** The facts about images that the server's chart states. */
   public imageFacts?: Readonly<Record<string, thisCheckout.ImageFacts>>;
   /** Whether the program calls `restrictNetwork()` on the server. */
@@ -68,7 +64,7 @@ export class TestBed {
   public readonly releases: number[] = [];
   /** While this is set, `apply()` starts only these members. Their scripts still expect all of them. */
   public onlyMembers?: readonly number[];
-  private authority = new Authority(this.folder);
+  private authority!: Authority;
   private objects: readonly KubernetesObject[] = [];
   private tolerated = { from: 0, to: 0 };
 
@@ -80,6 +76,7 @@ export class TestBed {
   ) {
     this.writer = new Writer(context, clientImage, driver.writer, clientNode);
     this.props = usualProps(driver);
+    this.replaceAuthority();
     context.atEnd(async () => this.folder.remove());
   }
 
@@ -132,16 +129,15 @@ export class TestBed {
 
   /** Replaces the authority by one with another key. The next certificate comes from it. */
   public replaceAuthority(): void {
-    this.authority = new Authority(this.folder);
+    this.authority = this.context.onHost(() => new Authority(this.folder));
   }
 
   public render(change: Partial<TestBedProps> = {}): Rendered<TestedServer> {
     return this.context.synth((chart) => {
       if (this.imageFacts) chart.node.setContext(this.library.ClusterContext.IMAGES, this.imageFacts);
-      if (this.defaults) this.library.PlatformDefaults.of(chart).add(this.defaults);
       const props = withBucketOf(this.library, { ...this.props, ...change });
       const server = this.driver.declare(chart, this.driver.name, props, this.library);
-      if (isThisCheckout(this.library)) acceptUntestedBackups(server);
+      acceptUntestedBackups(server, this.library);
       server.connect(this.writer.declare(chart));
       if (this.podFile) server.workload.addPodFile(this.podFile.path, this.podFile.template, { literals: [] });
       if (this.peersFile) {
@@ -259,12 +255,12 @@ export class TestBed {
 
   /** Sends a signal to all processes of a pod. */
   public signal({ node, uid }: Pod, signal: NodeJS.Signals): Promise<void> {
-    return signalContainersOf(containerdOf(node), uid, signal);
+    return this.context.onHost(() => signalContainersOf(containerdOf(node), uid, signal));
   }
 
   /** Keeps a fault in place for so many seconds. The time until writes resume counts from its end. */
   public async hold(seconds: number): Promise<void> {
-    await setTimeout(seconds * 1000);
+    await this.context.pause(seconds);
     this.releases.push(Date.now());
   }
 

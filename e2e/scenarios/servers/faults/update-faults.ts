@@ -1,5 +1,5 @@
 import { notStrictEqual, strictEqual } from 'assert';
-import { RELEASE_FAULTS } from './from-release';
+import { FROM_LAST_RELEASE } from './from-release';
 import { Fault, PATIENCE, TestBed } from './test-bed';
 import { usualProps } from './usual-props';
 
@@ -19,7 +19,7 @@ export const UPDATE_FAULTS: readonly Fault[] = [
     images: ({ earlierPatch }) => earlierPatch!.images(),
     run: updateToNextPatch,
   },
-  ...RELEASE_FAULTS,
+  FROM_LAST_RELEASE,
 ];
 
 async function rollBackSetting(testBed: TestBed): Promise<void> {

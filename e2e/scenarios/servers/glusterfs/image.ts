@@ -3,6 +3,7 @@ import { machine } from 'os';
 import { join } from 'path';
 import { Image } from '../../../harness/images/image';
 import { busybox } from '../../../harness/images/library';
+import { skippedBuild } from '../../../harness/build/skipped-builds';
 
 export const IMAGE = 'example.com/glusterfs:10.3';
 const LIBRARIES = `/usr/lib/${machine()}-linux-gnu`;
@@ -18,7 +19,7 @@ export function glusterImage(): Image {
     '/usr/bin/pidof',
     join(MODULES, 'glfsheal'),
     join(LIBRARIES, 'libgcc_s.so.1'),
-    ...readdirSync(MODULES, { recursive: true, encoding: 'utf8' })
+    ...readdirSync(skippedBuild() ?? MODULES, { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.so'))
       .sort()
       .map((file) => join(MODULES, file)),
@@ -32,7 +33,7 @@ export function glusterImage(): Image {
       '/usr/sbin/glusterfs': 'glusterfsd',
       '/etc/mtab': '/proc/mounts',
     },
-    texts: { [SETTINGS]: readFileSync(SETTINGS, 'utf8') },
+    texts: { [SETTINGS]: readFileSync(skippedBuild() ?? SETTINGS, 'utf8') },
     writable: ['/var/log/glusterfs', '/var/run/gluster'],
   };
 }

@@ -11,4 +11,5 @@ export const natsNamespaceCopy: Scenario = {
   description: `NATS keeps every acknowledged message and gains no other when ${fault.title}`,
   system: 'NATS',
   slow: true,
+  whyNoDryRun: 'it copies the live objects of a namespace, and watches the connections with conntrack',
 };

@@ -12,4 +12,5 @@ export const natsStaleNames: Scenario = {
   description: `NATS keeps every acknowledged message when ${fault.title} that has another password`,
   system: 'NATS',
   slow: true,
+  whyNoDryRun: 'each of its steps runs inside a rule of iptables',
 };

@@ -6,6 +6,7 @@ import { condaPackages } from '../../../harness/build/conda-packages';
 import { condaPrograms } from '../../../harness/images/conda';
 import { DEFAULT_TEXTS, Image } from '../../../harness/images/image';
 import { DEBIAN_MAJOR, DEBIAN_VARIABLES, postgresRoot } from '../../../harness/images/postgres/debian';
+import { skippedBuild } from '../../../harness/build/skipped-builds';
 
 /**
  * The tag under which the tests run each major version. The image for 17 contains Debian's current build, which may be
@@ -79,7 +80,7 @@ function condaImage(version: string): Image {
     .map((name) => join(folder, 'share', name));
   const inPlace = (paths: readonly string[]) => Object.fromEntries(paths.map((path) => [path, path]));
   // The programs look for their files in the temporary folder in which they were installed, before it was renamed.
-  const prefix = dirname(runTool(join(folder, 'bin', 'pg_config'), '--sharedir').trim());
+  const prefix = skippedBuild() ?? dirname(runTool(join(folder, 'bin', 'pg_config'), '--sharedir').trim());
   const major = version.split('.')[0];
   const hasVolumeAtData = Number(major) < 18;
   const data = hasVolumeAtData ? '/var/lib/postgresql/data' : `/var/lib/postgresql/${major}/docker`;

@@ -66,7 +66,9 @@ export const prometheusUpkeep: Scenario = {
 /** Kills the processes of all replicas, and waits until they are ready again. */
 export async function killAll(context: Context, set: LiveSet): Promise<void> {
   const killed = await set.pods();
-  await Promise.all(killed.map(({ node, uid }) => signalContainersOf(containerdOf(node), uid, 'SIGKILL')));
+  await Promise.all(
+    killed.map(({ node, uid }) => context.onHost(() => signalContainersOf(containerdOf(node), uid, 'SIGKILL'))),
+  );
   await context.until(
     'both to restart',
     240,

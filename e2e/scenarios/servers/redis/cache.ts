@@ -46,7 +46,7 @@ export const redisCache: Scenario = {
   run: async (context) => {
     const folder = new PrivateFolder();
     context.atEnd(async () => folder.remove());
-    const authority = new Authority(folder);
+    const authority = context.onHost(() => new Authority(folder));
     const [node] = await nodeNames(context);
     const writer = new Writer(context, serverImage('redis').name, everySecond(`${CLI} set last $n`), node);
     const { declared, objects } = context.synth((chart) => declare(chart, writer));

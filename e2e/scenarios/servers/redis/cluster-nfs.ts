@@ -26,8 +26,9 @@ export const redisClusterNfs: Scenario = {
   ours: true,
   slow: true,
   run: async (context) => {
-    await startNfs(context, 999);
-    await onServer(
+    await context.onHost(() => startNfs(context, 999));
+    const onNfs = (line: string) => context.onHost(() => onServer(line));
+    await onNfs(
       `cd ${EXPORT}; for n in 0 1 2 3 4 5 6; do mkdir -p redis/redis-app-$n; chown 999:999 redis/redis-app-$n; done`,
     );
     const volumes = example(context, RedisClusterNfsChart, { server: SERVER, replicas: 7 }).objects.filter(
@@ -44,16 +45,16 @@ export const redisClusterNfs: Scenario = {
     const ledger = new Ledger(context, set, everyShard(context));
     const ids = () => Promise.all(set.identity.pods.map(({ name }) => redis(context, name, 'cluster', 'myid')));
     context.runs('redis', (await info(context, 'redis-app-0', 'server')).redis_version);
-    context.runs('nfsd', (await onServer('uname -r')).trim());
+    context.runs('nfsd', (await onNfs('uname -r')).trim());
     await ledger.replicate('first');
 
     const first = await ids();
-    const mounts = await onServer('cat /proc/mounts');
+    const mounts = await onNfs('cat /proc/mounts');
     for (const { name } of set.identity.pods) {
       match(mounts, new RegExp(`:/redis/${name} \\S+ nfs4 \\S*vers=4\\.2,\\S*hard,`));
     }
-    deepStrictEqual(wordsIn(await onServer(`grep -h myself ${EXPORT}/redis/*/nodes.conf | cut -d' ' -f1`)), first);
-    strictEqual(await onServer(`stat -c %a ${EXPORT}/redis/redis-app-0`), '755\n', 'fsGroup was applied');
+    deepStrictEqual(wordsIn(await onNfs(`grep -h myself ${EXPORT}/redis/*/nodes.conf | cut -d' ' -f1`)), first);
+    strictEqual(await onNfs(`stat -c %a ${EXPORT}/redis/redis-app-0`), '755\n', 'fsGroup was applied');
 
     // All members are ready again while the node is still cordoned.
     const away = () => set.whenComplete().then(() => ledger.replicate('drained'));
@@ -73,7 +74,9 @@ async function killAll(context: Context, set: LiveSet): Promise<void> {
   const pods = await set.whenComplete();
   const runId = async (pod: string) => (await info(context, pod, 'server')).run_id;
   const before = await Promise.all(pods.map(({ name }) => runId(name)));
-  await Promise.all(pods.map(({ node, uid }) => signalContainersOf(containerdOf(node), uid, 'SIGKILL')));
+  await Promise.all(
+    pods.map(({ node, uid }) => context.onHost(() => signalContainersOf(containerdOf(node), uid, 'SIGKILL'))),
+  );
   for (const { name, ordinal } of pods) {
     await context.eventually(`${name} to run again`, async () => notStrictEqual(await runId(name), before[ordinal]));
   }

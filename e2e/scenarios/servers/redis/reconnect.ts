@@ -44,7 +44,7 @@ export const redisReconnect: Scenario = {
     await followReadme(context, 'redis-replication', 'secret');
     const rendered = example(context, RedisReplicationChart);
     const set = await startRendered(context, rendered);
-    const endpoints = await Endpoints.start(context.client);
+    const endpoints = await context.onHost(() => Endpoints.start(context.client));
     context.atEnd(async () => endpoints.stop());
     context.runs('redis', (await info(context, MASTER, 'server')).redis_version);
     await redis(context, MASTER, 'set', 'k', 'v');
@@ -103,7 +103,7 @@ async function masterReplaced(
   const seconds = Math.max(0, ...back.map(({ up }) => up - published)) / 1000;
   context.measure(`until both replicas follow the new address, ${round}`, seconds, most);
   context.measure(`without a master in all, ${round}`, Math.max(...back.map(({ down, up }) => up - down)) / 1000);
-  if ((await redis(context, MASTER, 'get', 'k')) !== 'v') throw new Error('the master has come back without its data');
+  strictEqual(await redis(context, MASTER, 'get', 'k'), 'v', 'the master has come back without its data');
   return seconds;
 }
 

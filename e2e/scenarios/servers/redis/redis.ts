@@ -34,5 +34,5 @@ export async function info(context: Context, pod: string, section: string): Prom
 }
 
 export function parseInfo(text: string): Readonly<Record<string, string>> {
-  return Object.fromEntries([...text.matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [name, value]));
+  return Object.fromEntries(text.matchAll(/^(\w+):(.*?)\r?$/gm).map(([, name, value]) => [name, value]));
 }

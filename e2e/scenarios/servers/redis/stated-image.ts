@@ -38,6 +38,7 @@ export const statedImage: Scenario = {
   description: 'an unknown image runs with the ID that `images` prints, and keeps or loses a key as `check` predicts',
   system: 'Redis replication',
   slow: true,
+  whyNoDryRun: 'its manifests come from what the command `images` prints about a real registry',
   ours: true,
   images: () => [storeImage()],
   packages: new Map([...REDIS_PACKAGES, ...REGISTRY_PACKAGES]),

@@ -32,7 +32,7 @@ export const vaultCluster: Scenario = {
     const { declared, objects } = example(context, VaultChart);
     // The cluster has no cert-manager, so the scenario issues the certificate for exactly the names that the example asks for.
     const certificate = objects.find(({ kind }) => kind === 'Certificate')!;
-    const tls = issue(certificate.spec.dnsNames);
+    const tls = context.onHost(() => issue(certificate.spec.dnsNames));
     await createSecret(context, certificate.spec.secretName, tls);
     const set = await LiveSet.apply(context, { declared, objects: objects.filter((each) => each !== certificate) });
 

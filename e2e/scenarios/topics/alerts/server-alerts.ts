@@ -95,7 +95,7 @@ async function setUp(context: Context): Promise<Stage> {
   await createSecret(context, 'password', { password: 'of-the-administrator' });
   await createSecret(context, 'shop', { password: 'of-the-shop' });
   await context.apply({ objects: objects.filter(({ apiVersion }) => apiVersion !== 'monitoring.coreos.com/v1') });
-  const monitoring = new Monitoring(context, ofKind('PodMonitor'));
+  const monitoring = context.onHost(() => new Monitoring(context, ofKind('PodMonitor')));
   await monitoring.start(ofKind('PrometheusRule').flatMap(shortenedGroups));
   const [db, kv] = await Promise.all(declared.map((each) => LiveSet.apply(context, { declared: each, objects: [] })));
   return { context, monitoring, db, kv };

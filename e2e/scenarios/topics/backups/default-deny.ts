@@ -5,9 +5,8 @@ import { NAME, POSTGRES } from './subjects';
 import { Credentials, Postgres, WhenEmpty } from '../../../../src';
 import { goBinary } from '../../../harness/build/go-binary';
 import { KUBE_ROUTER } from '../../../harness/build/programs';
-import { ENFORCER_PACKAGES, Enforcer } from '../../../servers/network-policies/enforcer';
+import { ENFORCER_PACKAGES } from '../../../servers/network-policies/enforcer';
 import { Context } from '../../runner/context';
-import { ourCluster } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
 import { passCronJob } from '../../support/jobs';
 import { LEAP_DAY } from '../../support/leap-day';
@@ -15,6 +14,7 @@ import { otherNamespace } from '../../support/namespaces';
 import { S3Server, s3Images } from '../../support/s3';
 import { createSecret } from '../../support/secrets';
 import { ClientFixture, client } from '../clients/fixture';
+import { enforcePolicies } from '../../support/enforced-policies';
 
 const psql = (statement: string) => `psql -XAtqw -c "${statement}"`;
 
@@ -41,13 +41,14 @@ function declare(chart: Chart, s3: S3Server, bucketAddress: string): Postgres {
 async function run(context: Context): Promise<void> {
   const store = await otherNamespace(context, 's3');
   const s3 = await S3Server.start(store);
-  const { podIP } = (await store.client.get(store.path('pods/s3-0'))).status;
+  const podIP = await context.forManifests(
+    '198.18.0.1',
+    async () => (await store.client.get(store.path('pods/s3-0'))).status.podIP,
+  );
   await s3.giveKeys(context);
   await createSecret(context, 'password', { password: 'secret' });
 
-  const enforcer = new Enforcer({ kubeconfig: ourCluster()!.kubeconfig, namespace: context.namespace });
-  context.atEnd(() => enforcer.stop());
-  await enforcer.whenEnforcing();
+  const enforcer = await enforcePolicies(context);
 
   context.step('starting the server and adding a database');
   const fixture = new ClientFixture(context);

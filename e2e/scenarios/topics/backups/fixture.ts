@@ -13,7 +13,7 @@ import { Authority } from '../../servers/faults/authority';
 import { SmallDisk } from '../../servers/faults/disks';
 import { filledIn, pageBlock } from '../../servers/faults/page-commands';
 import { HARD_PASSWORD, PATIENCE } from '../../servers/faults/test-bed';
-import { JobResult, logOf, passCronJob, runCronJob } from '../../support/jobs';
+import { JobResult, logOf, backUpToBucket, runCronJob } from '../../support/jobs';
 import { LEAP_DAY } from '../../support/leap-day';
 import { wordsIn } from '../../support/ledger';
 import { liveDiff } from '../../support/live-diff';
@@ -65,7 +65,7 @@ export class BackupFixture {
   ) {
     this.folder = `${context.namespace}/${NAME}`;
     context.atEnd(async () => this.localFiles.remove());
-    this.authority = new Authority(this.localFiles);
+    this.authority = context.onHost(() => new Authority(this.localFiles));
   }
 
   /** Applies the server with these props in addition to the earlier ones. Does not wait. */
@@ -227,8 +227,8 @@ export class BackupFixture {
   }
 
   /** Makes a backup, and returns its name in the bucket. */
-  public async backUp(): Promise<string> {
-    return /^Uploaded .*\/(\S+)\.$/m.exec(await passCronJob(this.context, `${NAME}-backup`))![1];
+  public backUp(): Promise<string> {
+    return backUpToBucket(this.context, `${NAME}-backup`);
   }
 
   public run(cronJob: 'backup' | 'verify'): Promise<JobResult> {

@@ -139,7 +139,11 @@ function rollsBack(id: string, subject: Subject): Scenario {
     await fixture.write('second');
     await fixture.backUp();
 
-    const [setAside] = /before-rollback-\w+/.exec(await rollBack(fixture, good, /Rolled back to /))!;
+    const log = await rollBack(fixture, good, /Rolled back to /);
+    const setAside = await fixture.context.forManifests(
+      'before-rollback-20270101T000000Z',
+      () => /before-rollback-\w+/.exec(log)![0],
+    );
     await fixture.assertWords('first');
     await fixture.whenAlertSees(80);
     await fixture.write('third');

@@ -12,7 +12,7 @@ import { Scenario } from '../../runner/scenario';
 import { filledIn, pageBlock } from '../../servers/faults/page-commands';
 import { PATIENCE } from '../../servers/faults/test-bed';
 import { MAJOR_VERSIONS } from '../../servers/postgres/images';
-import { passCronJob } from '../../support/jobs';
+import { EXAMPLE_BACKUP, passCronJob } from '../../support/jobs';
 import { LiveSet } from '../../support/live-set';
 import { otherNamespace } from '../../support/namespaces';
 import { S3_KEYS } from '../../support/s3';
@@ -55,7 +55,8 @@ const unrestorable = scenario(
   async (fixture, s3) => {
     await fixture.start();
     await fixture.write('first');
-    const [good] = /^orders-\S+$/m.exec(await fixture.runPage('backup'))!;
+    const printed = await fixture.runPage('backup');
+    const good = await fixture.context.forManifests(EXAMPLE_BACKUP, () => /^orders-\S+$/m.exec(printed)![0]);
     match(await fixture.runPage('verify'), POSTGRES.trialSays!);
 
     await fixture.shell(BREAK_RESTORES);

@@ -56,9 +56,10 @@ async function run(context: Context): Promise<void> {
   context.step(`${CLIENTS} busy clients make the probe fail`);
   const containers = [(await member()).status.containerStatuses[0].containerID.split('//')[1]];
   await fixture.inClient('app', `for n in $(seq ${CLIENTS}); do ${WORK} >/dev/null 2>&1 & done`);
-  const before = processorTime(containers);
+  const timeNow = () => context.onHost(() => processorTime(containers));
+  const before = timeNow();
   await fixture.until('the server to be not ready', async () => !(await isReady()));
-  const load = loadBetween(before, processorTime(containers));
+  const load = loadBetween(before, timeNow());
   const percent = Math.round(load.server + load.helpers);
   context.step(`not ready after ${Math.round(performance.now() / 1000 - before.at)} s, at ${percent} % of a core`);
 

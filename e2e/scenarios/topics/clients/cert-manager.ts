@@ -82,7 +82,7 @@ async function writeUntilRenewed(context: Context, fixture: ClientFixture): Prom
 }
 
 async function followGuide(context: Context): Promise<void> {
-  await installCertManager(context);
+  await context.onHost(() => installCertManager(context));
   const [, yaml] = /^```yaml\n([^]*?)^```$/m.exec(readFileSync(GUIDE, 'utf8'))!;
   await context.client.apply(parseAllDocuments(yaml).map((document) => document.toJS()));
   await createSecret(context, 'db-password', { password: 'password' });
@@ -99,18 +99,18 @@ async function followGuide(context: Context): Promise<void> {
   const wrongName = `db-primary.${context.namespace}.svc.cluster.local.`;
   const underWrongName = await fixture.inClient('shop', `PGHOST=${wrongName} ${psql('SELECT 1')}`);
   match(underWrongName, /does not match host name/);
-  strictEqual(await daysOfCertificate(context), 90);
+  strictEqual(await context.onHost(() => daysOfCertificate(context)), 90);
   const [member, firstCa] = [await fixture.member(), await secretValue(context, 'db-tls', 'ca.crt')];
 
   await renew(context, context.namespace, 'db');
-  const outputs = await writeUntilRenewed(context, fixture);
+  const outputs = await context.onHost(() => writeUntilRenewed(context, fixture));
   await renew(context, 'cert-manager', 'internal-ca');
-  outputs.push(...(await writeUntilRenewed(context, fixture)));
+  outputs.push(...(await context.onHost(() => writeUntilRenewed(context, fixture))));
   // This old copy is what locks clients out if the CA is short-lived.
   strictEqual(await secretValue(context, 'db-tls', 'ca.crt'), firstCa);
   await renew(context, context.namespace, 'db');
   notStrictEqual(await secretValue(context, 'db-tls', 'ca.crt'), firstCa);
-  outputs.push(...(await writeUntilRenewed(context, fixture)));
+  outputs.push(...(await context.onHost(() => writeUntilRenewed(context, fixture))));
 
   deepStrictEqual(
     outputs.filter((output) => output !== ''),

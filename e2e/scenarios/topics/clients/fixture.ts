@@ -72,7 +72,11 @@ export class ClientFixture {
   public async apply(declare: (chart: Chart) => StatefulServer): Promise<void> {
     const rendered = this.context.synth(declare);
     if (!this.hasCertificate) {
-      await createSecret(this.context, 'db-tls', new Authority(this.folder).issue(rendered.declared.tlsNames()));
+      await createSecret(
+        this.context,
+        'db-tls',
+        this.context.onHost(() => new Authority(this.folder)).issue(rendered.declared.tlsNames()),
+      );
       this.hasCertificate = true;
     }
     await this.context.apply(rendered);

@@ -35,7 +35,7 @@ export class CopyFixture extends Merges {
     const folder = new PrivateFolder();
     this.context.atEnd(async () => folder.remove());
     const names = this.context.synth(declare).declared.tlsNames();
-    await createSecret(this.context, 'old-tls', new Authority(folder).issue(names));
+    await createSecret(this.context, 'old-tls', this.context.onHost(() => new Authority(folder)).issue(names));
   }
 
   /** Waits until all pods of a StatefulSet are ready and have its current template. */

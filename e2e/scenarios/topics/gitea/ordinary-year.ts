@@ -5,7 +5,6 @@ import { GITEA_IMAGE, giteaImage } from './image';
 import { addGitea } from './manifests';
 import { Credentials, NamedBackup, Postgres, WhenEmpty } from '../../../../src';
 import { isReady } from '../../../harness/control-plane/pod-status';
-import { pause } from '../../../harness/process/wait';
 import { Context } from '../../runner/context';
 import { Scenario } from '../../runner/scenario';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
@@ -135,7 +134,7 @@ class Year {
       "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_dump' AND wait_event_type = 'Lock'";
     await this.until('the dump to run', async () => (await this.sql(blocked)) === '1');
     await drain(context, node);
-    await Promise.all([this.whenJobLogs(job, 'origin', /^Waiting up to 10 minutes/), pause(OUTAGE_SECONDS * 1000)]);
+    await Promise.all([this.whenJobLogs(job, 'origin', /^Waiting up to 10 minutes/), context.pause(OUTAGE_SECONDS)]);
     await uncordon(context, node);
     await this.whenJobSucceeds(job);
     await whenRolledOut(context, PATIENCE);
@@ -153,7 +152,7 @@ class Year {
     await this.whenJobLogs(job, 'origin', /^Waiting up to 10 minutes .* too many clients/);
     for (let second = 0; second < EXHAUSTED_SECONDS; second++) {
       ok(isReady(await this.get('pods/db-0')), 'the server is not ready while its connections are exhausted');
-      await pause(1000);
+      await context.pause(1);
     }
     await context.exec('db-0', ['rm', HOLD]);
     await sessions;

@@ -1,5 +1,4 @@
 import { deepStrictEqual, ok } from 'assert';
-import { setTimeout } from 'timers/promises';
 import { Chart, Size } from 'cdk8s';
 import { ProcessorTime, loadBetween, processorTime } from './processor-time';
 import { Credentials, MySql, Postgres, Redis, StatefulServer } from '../../../../src';
@@ -77,7 +76,7 @@ async function measure(context: Context, pods: readonly string[]): Promise<void>
   const containersNow = () => Promise.all(pods.map((pod) => readyContainers(context, pod)));
   const containers = await containersNow();
   const before: ProcessorTime[] = containers.map(processorTime);
-  await setTimeout(SECONDS_MEASURED * 1000);
+  await context.pause(SECONDS_MEASURED);
   const loads = containers.map((ids, index) => loadBetween(before[index], processorTime(ids)));
   deepStrictEqual(await containersNow(), containers, 'a container has restarted');
   ok(

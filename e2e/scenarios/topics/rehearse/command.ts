@@ -140,6 +140,7 @@ const rehearseDeadEnds: Scenario = {
   name: 'rehearse-dead-ends',
   description:
     '`rehearse` ends before its time limit if a container crashes, an image is missing, or a pod is rejected or fits on no node, and it hides a Secret that a log shows',
+  absentImages: ['absent:1'],
   slow: true,
   run: async (context) => {
     const stage = await Stage.of(context);

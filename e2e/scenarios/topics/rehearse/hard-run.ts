@@ -2,7 +2,8 @@
 import { availableParallelism, loadavg } from 'os';
 import { Stage } from './stage';
 import type { Report } from '../../../../src/rehearse/report/report';
-import { RecordedRun, writeRecord } from '../../../harness/tables/rehearsals-table';
+import { REHEARSALS_SECTION } from '../../../harness/ledger/ledger';
+import type { RecordedRun } from '../../../harness/tables/rehearsals-table';
 
 export interface Words {
   readonly write: string;
@@ -23,7 +24,7 @@ export function tolerances(args: readonly string[]): string[] {
   return args.filter((arg) => /^--(skip|allow-lost-writes)/.test(arg));
 }
 
-/** The rehearsals of one scenario. With `E2E_RECORD=1`, they replace its record, whatever their results are. */
+/** The rehearsals of one scenario. In a recorded run, they replace its reports in the ledger, whatever their results are. */
 export class HardRuns {
   private readonly runs: RecordedRun[] = [];
 
@@ -48,7 +49,7 @@ export class HardRuns {
       steps,
       failure: failure && { step: failure.step, object: failure.object, message: failure.message },
     });
-    if (process.env.E2E_RECORD) writeRecord(this.id, { title: this.title, runs: this.runs });
+    await this.stage.context.recorder?.add(REHEARSALS_SECTION, this.id, { title: this.title, runs: this.runs });
     return report;
   }
 }

@@ -14,13 +14,13 @@ import { declarePeerExample, peerExample, withPodAddresses } from '../../../harn
 import { KUBE_ROUTER } from '../../../harness/build/programs';
 import { readmeProgram } from '../../../harness/build/readme-program';
 import { busybox } from '../../../harness/images/library';
-import { ENFORCER_PACKAGES, Enforcer } from '../../../servers/network-policies/enforcer';
+import { ENFORCER_PACKAGES } from '../../../servers/network-policies/enforcer';
 import { PACKAGES as ALERTMANAGER_PACKAGES, alertmanagerImage } from '../../core/readme-app';
 import { Context } from '../../runner/context';
-import { ourCluster } from '../../runner/our-cluster';
 import { Scenario } from '../../runner/scenario';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
 import { LEAP_DAY } from '../../support/leap-day';
+import { enforcePolicies } from '../../support/enforced-policies';
 
 const GUIDE = resolve(__dirname, '../../../../docs/guides/rehearsing.md');
 
@@ -151,9 +151,7 @@ const rehearseConsul: Scenario = {
   slow: true,
   run: async (context) => {
     const stage = await Stage.of(context);
-    const enforcer = new Enforcer({ kubeconfig: ourCluster()!.kubeconfig, namespace: stage.namespace });
-    context.atEnd(() => enforcer.stop());
-    await enforcer.whenEnforcing();
+    const enforcer = await enforcePolicies(context, stage.namespace);
     const app = stage.synth('app.yaml', (chart) => {
       const clients = [kplus.Pods.select(chart, 'Clients', { labels: { app: 'client' } })];
       declarePeerExample(chart, 'consul').addNetworkPolicy({ clients, clientPorts: ['http'] });

@@ -7,6 +7,7 @@ import { dirname, resolve } from 'path';
 import { createInterface } from 'readline';
 import { App, Chart } from 'cdk8s';
 import { buildSync } from 'esbuild';
+import { parseAllDocuments } from 'yaml';
 import { declareProgram } from '../../../../scripts/declare-program';
 import { REHEARSAL_LABEL } from '../../../../src/model/identity/labels';
 import type { Report } from '../../../../src/rehearse/report/report';
@@ -63,7 +64,7 @@ export class Stage {
   private readonly folder = new PrivateFolder();
 
   private constructor(
-    private readonly context: Context,
+    public readonly context: Context,
     public readonly contextName: string,
   ) {
     this.namespace = `${context.namespace}-stage`;
@@ -76,7 +77,7 @@ export class Stage {
   /** A context for the namespace of the rehearsal. */
   public inside(): Context {
     const { context } = this;
-    const inside = new Context(this.namespace, context.client, context.kubectl, (line) => context.step(line));
+    const inside = context.inNamespace(this.namespace);
     context.atEnd(async () => inside.halt());
     return inside;
   }
@@ -92,37 +93,19 @@ export class Stage {
   public synth(name: string, declare: (chart: Chart) => unknown): string {
     const app = new App();
     declare(new Chart(app, 'stage', { namespace: this.namespace }));
-    return this.write(name, app.synthYaml());
+    return this.writeApp(name, app);
   }
 
   /** The same for the source code of a `MyChart` in the namespace `prod`. */
   public synthProgram(name: string, program: string): string {
     const app = new App();
     declareProgram(app, program, this.namespace);
-    return this.write(name, app.synthYaml());
+    return this.writeApp(name, app);
   }
 
   /** Runs a line of shell in which `cdk8s-stateful` is this checkout's command. The arguments are appended to it. */
   public start(line: string, args: readonly string[] = []): Running {
-    const script = line.replace(/^(npx )?cdk8s-stateful/, `exec '${process.execPath}' '${command()}'`);
-    const common = [`--context=${this.contextName}`, '--with=namespace.json', `--timeout=${PATIENCE}`];
-    const child = spawn('sh', ['-c', `${script} "$@"`, 'sh', ...common, ...args], {
-      cwd: this.folder.path,
-      env: this.context.kubectl.environment,
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
-    let [out, err] = ['', ''];
-    child.stdout.setEncoding('utf8').on('data', (text) => (out += text));
-    createInterface({ input: child.stderr }).on('line', (text) => {
-      err += `${text}\n`;
-      this.context.step(text);
-    });
-    const ended = once(child, 'close').then(([status]) => ({ status, out, err }));
-    this.context.atEnd(async () => {
-      child.kill('SIGINT');
-      await ended;
-    });
-    return { process: child, ended, progress: () => err };
+    return this.context.onHost(() => this.spawn(line, args));
   }
 
   public run(...args: string[]): Promise<Ran> {
@@ -145,6 +128,34 @@ export class Stage {
 
   public async hasNamespace(): Promise<boolean> {
     return (await this.context.kubectl.run(['get', `namespace/${this.namespace}`, '--ignore-not-found'])) !== '';
+  }
+
+  private spawn(line: string, args: readonly string[]): Running {
+    const script = line.replace(/^(npx )?cdk8s-stateful/, `exec '${process.execPath}' '${command()}'`);
+    const common = [`--context=${this.contextName}`, '--with=namespace.json', `--timeout=${PATIENCE}`];
+    const child = spawn('sh', ['-c', `${script} "$@"`, 'sh', ...common, ...args], {
+      cwd: this.folder.path,
+      env: this.context.kubectl.environment,
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    let [out, err] = ['', ''];
+    child.stdout.setEncoding('utf8').on('data', (text) => (out += text));
+    createInterface({ input: child.stderr }).on('line', (text) => {
+      err += `${text}\n`;
+      this.context.step(text);
+    });
+    const ended = once(child, 'close').then(([status]) => ({ status, out, err }));
+    this.context.atEnd(async () => {
+      child.kill('SIGINT');
+      await ended;
+    });
+    return { process: child, ended, progress: () => err };
+  }
+
+  private writeApp(name: string, app: App): string {
+    const manifests = app.synthYaml();
+    this.context.appliesElsewhere(parseAllDocuments(manifests).map((document) => document.toJS()));
+    return this.write(name, manifests);
   }
 
   private async removeNamespace(): Promise<void> {

@@ -120,7 +120,6 @@ export const MARIADB_DRIVER: Driver = withOneMember({
   administrator: 'root',
   logsIn: (testBed, user, password) =>
     testBed.inClient(`MYSQL_USER=${user} MYSQL_PASSWORD=${password}; ${CLI} -h "$MYSQL_HOST" -e 'DO 0' ${user}`),
-  firstRelease: '0.5.0',
   writer: everySecond(`${CLI} -h "$MYSQL_HOST" -P "$MYSQL_PORT" -e "INSERT INTO shop.numbers VALUES ($n)"`),
   tls: { ports: [3306], protocol: 'mysql' },
   metrics: [/^mysql_up 1$/m, /^mysql_exporter_collector_success\{collector="collect.slave_status"\} 1$/m],

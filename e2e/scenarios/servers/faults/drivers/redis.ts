@@ -25,6 +25,7 @@ import { lostPackets } from '../lost-packets';
 import { migration, switchSecurity } from '../migration';
 import { Driver, Fault, PATIENCE, TestBed } from '../test-bed';
 import { plainRedis } from './plain-redis';
+import { withOnlyFaults } from './selections';
 import { softwareWorkload } from '../../../support/software-workload';
 
 /** The command with which the client pod connects. Valkey's image also has a program named redis-cli. */
@@ -385,10 +386,31 @@ const withOwnFaults: Driver = {
   faults: [...redis.faults!, migration({ from: softwareRedis }), addPassword, emptiedBackup],
 };
 
+/** The faults whose result depends on the engine's files, replication, TLS, passwords or settings. */
+const VALKEY_FAULTS = [
+  'access',
+  'renewal',
+  'empty-first',
+  'kill-all',
+  'broken-replica',
+  'change-password',
+  'older-disk-cold',
+  'zeros',
+  'disk-full',
+  'restore',
+  'refused-setting',
+  'patch-update',
+  'killed-rewrite',
+];
+
 export const REDIS_DRIVERS: readonly Driver[] = [
   withOwnFaults,
   withSentinel(RedisEngine.REDIS, 'Redis with Sentinel'),
-  replicated(RedisEngine.VALKEY, 'Valkey'),
+  withOnlyFaults(
+    replicated(RedisEngine.VALKEY, 'Valkey'),
+    VALKEY_FAULTS,
+    'Valkey has the scripts of Redis, which meets this fault',
+  ),
   withOneMember({
     ...withOwnFaults,
     skip: {

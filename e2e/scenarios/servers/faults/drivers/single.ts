@@ -1,6 +1,5 @@
 import { faultsOf } from '../faults';
 import type { Driver } from '../test-bed';
-import { isThisCheckout } from '../this-checkout';
 
 const NO_OTHER_MEMBER = 'there is no other member';
 const ONLY_COPY = 'no other member has the data, so only a backup can bring it back (see `restore`)';
@@ -46,10 +45,5 @@ export function withOneMember(driver: Driver): Driver {
     mayLose: undefined,
     skip: { ...SKIPPED, ...driver.skip },
     faults: faultsOf(driver).map((fault) => ({ ...fault, title: TITLES[fault.name] ?? fault.title })),
-    declare: (chart, name, props, library) => {
-      // Releases before 0.5.0 reject a single member without `disruption`.
-      const disruption = isThisCheckout(library) ? props.disruption : library.Disruption.allowOutage('a test');
-      return driver.declare(chart, name, { ...props, disruption }, library);
-    },
   };
 }
