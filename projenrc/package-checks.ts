@@ -3,7 +3,7 @@ import { jobOfParts } from './part-jobs';
 import { jobOnSystem } from './system-jobs';
 import { PARTS } from './test-parts';
 
-/** Runs the parts of `npm run test:all` that `.ci/run` also runs for every change, and the README on macOS and Windows. */
+/** Runs the parts of `npm run test:all` that every change needs, and the README on macOS and Windows. */
 export function addPackageChecks(gitHub: github.GitHub, nodeVersion: string): void {
   const parts = PARTS.filter(({ forEveryChange }) => forEveryChange);
   const workflow = gitHub.addWorkflow('package-checks');

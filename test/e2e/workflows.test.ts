@@ -15,17 +15,15 @@ test.each(['build', 'package-checks', 'smoke'])('a push to main starts the workf
   expect(workflow(name).on.push.branches).toEqual(['main']);
 });
 
-test('a pull request runs the same parts of test:all as .ci/run runs whole, except those that GitHub cannot run', () => {
+test('a pull request runs the parts of test:all that .ci/run runs whole, except those that GitHub cannot run, and four more', () => {
   const script = readFileSync(join(__dirname, '../../.ci/run'), 'utf8');
   const whole = [...script.matchAll(/npm run test:all -- ((?:[a-z][a-z-]* ?)+)$/gm)].flatMap(([, names]) =>
     names.split(' '),
   );
   const { on, jobs } = workflow('package-checks');
   expect(on).toHaveProperty('pull_request');
-  expect(jobs.part.strategy.matrix.part).toEqual(
-    expect.arrayContaining(['plus-lines', 'plus-next', 'templates', 'python']),
-  );
-  expect([...jobs.part.strategy.matrix.part, 'cgroups', 'corpus'].sort()).toEqual(whole.sort());
+  const onlyOnGitHub = ['plus-lines', 'plus-next', 'templates', 'python'];
+  expect([...jobs.part.strategy.matrix.part, 'cgroups', 'corpus'].sort()).toEqual([...whole, ...onlyOnGitHub].sort());
 });
 
 describe('a release', () => {
