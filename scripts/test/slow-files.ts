@@ -23,6 +23,7 @@ export const SLOW_FILES: readonly string[] = [
  * cannot all land in one batch by chance while the other cores wait.
  */
 export const LONGEST_IN_SAMPLE: readonly string[] = [
+  'test/dry-run.test.ts',
   'test/rules/storage/misplaced-paths.test.ts',
   'test/diff/server-classes/own-parts.test.ts',
   'test/servers/diff-versions.test.ts',
