@@ -81,7 +81,7 @@ export class GitRepository {
   }
 
   /**
-   * The content of each blob; undefined for one that the repository lacks.
+   * The content of each blob, named by its id or as `HEAD:path`; undefined for one that the repository lacks.
    *
    * @see git-cat-file(1): `<id> SP <type> SP <size> LF <contents> LF` for each
    */
@@ -154,8 +154,8 @@ export class GitRepository {
   private output(args: readonly string[], input?: string): Buffer {
     const { status, stdout, stderr } = this.run(args, input);
     const said = stderr.toString().trim().split('\n')[0];
-    if (status === 128 && said !== '') throw new UsageError(`--git ${this.revision}: git failed: ${said}`);
-    return stdout;
+    if (status !== 128 || said === '') return stdout;
+    throw new UsageError(`--git ${this.revision}: git failed: ${said}`, { cause: said });
   }
 
   private run(args: readonly string[], input?: string): SpawnSyncReturns<Buffer> {
@@ -165,7 +165,7 @@ export class GitRepository {
     const done = spawnSync('git', [...place, '-c', 'core.fsmonitor=', ...args], { input, maxBuffer: Infinity, env });
     if (done.error === undefined) return done;
     const why = (done.error as NodeJS.ErrnoException).code === 'ENOENT' ? 'it is not installed' : done.error.message;
-    throw new UsageError(`--git ${this.revision}: git cannot be run: ${why}`);
+    throw new UsageError(`--git ${this.revision}: git cannot be run: ${why}`, { cause: why });
   }
 }
 

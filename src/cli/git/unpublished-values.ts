@@ -1,6 +1,6 @@
 // Values that are not in Git are the ones at risk in a report, because a build log may show them for the first time.
 import { readFileSync, realpathSync } from 'fs';
-import { dirname } from 'path';
+import { dirname, relative, sep } from 'path';
 import { GitRepository } from './git-repository';
 import type { Texts } from '../../check/engine';
 import { linksFrom } from '../../check/engine/kustomize/kustomization';
@@ -35,8 +35,13 @@ function causeIn(inputs: readonly Input[], texts: readonly Texts[]): string | un
   const distinct = new Map(files.map((file) => [file.path, file])).values();
   for (const [folder, own] of Map.groupBy(distinct, repositoryFinder())) {
     // If Git cannot answer, nothing shows that it has the files.
-    const [unknown] = (folder && attempt(() => notIn(GitRepository.at(folder), own)).value) || own;
-    if (unknown) return `${unknown.name} is not in Git as it is`;
+    try {
+      const [unknown] = folder ? notIn(GitRepository.at(folder), own) : own;
+      if (unknown) return `${unknown.name} is not committed to Git as it is`;
+    } catch (error) {
+      const { cause, message } = error as Error;
+      return `Git cannot tell whether ${own[0].name} is committed (${cause ?? message})`;
+    }
   }
   return undefined;
 }
@@ -52,9 +57,7 @@ function repositoryFinder(): (file: UsedFile) => string | undefined {
 
 /** The bytes are compared, because `git status` shows no change for a file that git-crypt has decrypted. */
 function notIn(git: GitRepository, files: readonly UsedFile[]): UsedFile[] {
-  const ids = files.map(({ path }) => git.staged(path)?.id);
-  if (ids.includes(undefined)) return files.filter((_, i) => ids[i] === undefined);
-  const blobs = git.blobs(ids as string[]);
+  const blobs = git.blobs(files.map(({ path }) => `HEAD:${relative(git.root, path).replaceAll(sep, '/')}`));
   return files.filter(({ path }, i) => blobs[i] === undefined || linesOf(blobs[i]) !== linesOf(readFileSync(path)));
 }
 

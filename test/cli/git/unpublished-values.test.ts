@@ -4,7 +4,7 @@ import { noteOnUnpublishedValues } from '../../../src/cli/git/unpublished-values
 import { manifest, manifestWithClaim } from '../../check/manifests';
 import { check, diff, useEmptyDirectory, write } from '../repository';
 
-const NOTE = /all values are hidden, because \S+ is not in Git as it is; --no-hide-values shows them/;
+const NOTE = /all values are hidden, because \S+ is not committed to Git as it is; --no-hide-values shows them/;
 const LOGGED = { isLogged: true, format: 'text' };
 /** The missing Service gives a finding, and no pattern recognizes the argument as a password. */
 const withArgument = (word: string) =>
@@ -61,6 +61,8 @@ describe('a report that is logged', () => {
     ['is not tracked', () => [commit({ 'old/db.yaml': BOTH['old/db.yaml'] }), write(BOTH)]],
     ['is ignored', () => commit({ ...BOTH, '.gitignore': 'new' })],
     ['has been decrypted in place', () => [commit(ENCRYPTED), write(BOTH)]],
+    ['is only staged', () => [commit(ENCRYPTED), write(BOTH), git('add', '.')]],
+    ['is staged before the first commit', () => [git('init'), write(BOTH), git('add', '.')]],
     ['is only announced to Git', () => [commit({ note: '' }), write(BOTH), git('add', '--intent-to-add', '.')]],
     [
       'is stored through a filter',
@@ -80,7 +82,6 @@ describe('a report that is logged', () => {
 
   test.each<[string, () => void]>([
     ['are committed', () => commit(BOTH)],
-    ['are staged', () => [commit(ENCRYPTED), write(BOTH), git('add', '.')]],
     [
       'differ only in their line endings',
       () => [commit(BOTH), write({ 'new/db.yaml': BOTH['new/db.yaml'].replace('\n', '\r\n') })],
@@ -102,7 +103,23 @@ describe('a report that is logged', () => {
     const overlay = 'resources: [db.yaml]\nconfigMapGenerator: [{name: a, envs: [a.env]}]\n';
     commit({ 'app/db.yaml': withArgument('first'), 'app/kustomization.yaml': overlay });
     write({ 'app/a.env': 'WORD=sunshine\n' });
-    expect((await check({ ...LOGGED, paths: ['app'] })).out).toMatch(/app.a\.env is not in Git/);
+    expect((await check({ ...LOGGED, paths: ['app'] })).out).toMatch(/app.a\.env is not committed/);
+  });
+
+  test('says why Git does not answer, and hides all values', async () => {
+    commit(BOTH);
+    write({ '.git/config': '[core' });
+    const { out } = await diff({ ...LOGGED, format: 'json' });
+    expect(out).toMatch(/because Git cannot tell whether \S+ is committed \(fatal: bad config line/);
+    expect(out).not.toContain('sunshine');
+  });
+
+  test('says that Git is not installed', async () => {
+    commit(BOTH);
+    const path = process.env.PATH;
+    process.env.PATH = '.';
+    const { out } = await diff({ ...LOGGED, format: 'json' }).finally(() => (process.env.PATH = path));
+    expect(out).toContain('is committed (it is not installed)');
   });
 
   test('of diff --git judges only the new files', async () => {
@@ -110,8 +127,8 @@ describe('a report that is logged', () => {
     write({ 'db.yaml': withArgument('sunshine') });
     const report = async () => (await diff({ ...LOGGED, git: 'HEAD', paths: ['db.yaml'] })).out;
     expect(await report()).not.toContain('sunshine');
-    git('add', '.');
-    expect(await report()).toContain('sunshine');
+    git('commit', '-am', 'second');
+    expect((await diff({ ...LOGGED, git: 'HEAD~1', paths: ['db.yaml'] })).out).toContain('sunshine');
   });
 
   test.each(['text', 'markdown', 'json'])(
