@@ -30,6 +30,8 @@ export interface ManualSteps {
   readonly back: readonly Step[];
   /** Set if the steps keep the PVCs of removed pods, but do nothing to keep their data available. */
   readonly leavesDataBehind?: boolean;
+  /** If set, all that the steps take from the manifests, apart from numbers and from the names of objects. */
+  readonly quoted?: readonly string[];
 }
 
 /** Manual steps, with the StatefulSet that they are for. */

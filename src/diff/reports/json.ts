@@ -56,5 +56,6 @@ export function jsonChanges({
       copy,
     }),
   );
-  return `${json({ changes: rows, forecasts, notices: [...leadingNotes, ...notices], notJudged, procedures, kubernetesVersion: `1.${minor}` })}\n`;
+  const steps = procedures.map(({ quoted: _, ...procedure }) => procedure);
+  return `${json({ changes: rows, forecasts, notices: [...leadingNotes, ...notices], notJudged, procedures: steps, kubernetesVersion: `1.${minor}` })}\n`;
 }

@@ -14,6 +14,7 @@ import {
   withoutQuotingErrors,
 } from '../../check/engine/hiding/safe-texts';
 import { counted } from '../../check/reports/report';
+import { SOFTWARE } from '../../facts';
 import { HIDDEN } from '../../model/secrets';
 import type { Accept, Change, ReportedReviewEntry } from '../changes/change';
 import { formatField } from '../changes/field';
@@ -33,6 +34,8 @@ const FIELD_WORDS: ReadonlySet<string> = new Set(
 const STATES = ['added', 'removed', 'changed', 'updated'];
 
 const CLAUSE_END = '; ';
+/** What the addresses of pods have apart from names: a scheme, an ordinal, the default domain, a port and punctuation. */
+const AROUND_NAMES = /https?:\/\/|-\d{1,4}(?![\w-])|\.svc(?:\.cluster\.local)?(?![\w.-])|:\d{2,5}(?=,|$)|[.,=]/;
 
 /**
  * @param blank the result of the same comparison for blank copies of the manifests; undefined if that failed
@@ -52,14 +55,20 @@ class ValueFilter {
 
   constructor(
     private readonly blank: ComparedTexts | undefined,
-    names: ReadonlySet<string>,
+    private readonly names: ReadonlySet<string>,
   ) {
     this.safe = new SafeTexts(names);
     this.safe.add([STATES, blank?.notices, blank?.procedures]);
     for (const each of [...(blank?.changes ?? []), ...(blank?.notJudged ?? [])]) {
       this.safe.add([each, each.message.split(CLAUSE_END)], each.name);
     }
-    for (const change of blank?.changes ?? []) this.blankChanges.set(keyOf(change), change);
+    for (const change of blank?.changes ?? []) {
+      this.blankChanges.set(keyOf(change), change);
+      if (change.path === 'spec.replicas') this.safe.add(`replicas ${change.from} → ${change.to}`);
+    }
+    // Which of these sentences applies depends on the settings, so the second run may not produce it.
+    const memberships = SOFTWARE.flatMap(({ upgrades }) => upgrades().membership ?? []);
+    this.safe.add(memberships.map(({ shrinks, grows = '' }) => [shrinks, grows].map((each) => each.split(CLAUSE_END))));
   }
 
   of({
@@ -72,6 +81,12 @@ class ValueFilter {
     findingRuleOf,
     ...others
   }: ComparedTexts): ComparedTexts {
+    // Steps that quote only names and addresses of pods are safe, even if hidden settings have selected them.
+    const areNamesSafe = changes.every(
+      ({ name, namespace }) => this.hasOnlyNames(name) && this.hasOnlyNames(namespace),
+    );
+    const safe = procedures.filter(({ quoted }) => areNamesSafe && quoted?.every((text) => this.hasOnlyNames(text)));
+    this.safe.add([safe, safe.flatMap(({ before }) => before.map(({ what }) => `# ${what}`))]);
     // Steps are shown completely or not at all, because a command with a gap must not be run.
     const [shown, withheld] = [true, false].map((wanted) =>
       procedures.filter((procedure) => this.isRunnable(procedure) === wanted),
@@ -147,6 +162,10 @@ class ValueFilter {
     const hidden = notices.length - shown.length;
     if (hidden === 0) return shown;
     return [...shown, `the text of ${counted(hidden, 'note')} is hidden, because it may quote a value; ${SHOW_VALUES}`];
+  }
+
+  private hasOnlyNames(text: string): boolean {
+    return this.names.has(text) || text.split(AROUND_NAMES).every((word) => word === '' || this.names.has(word));
   }
 
   private isRunnable(steps: Procedure | readonly string[]): boolean {

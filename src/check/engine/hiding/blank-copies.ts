@@ -4,6 +4,7 @@ import {
   DIRECTORIES,
   IMAGE,
   NAME,
+  OWN_COUNT,
   QUANTITY,
   TYPES_IN_WORKLOADS,
   contentOf,
@@ -78,7 +79,8 @@ export class BlankCopies {
     const isNumeric = NUMBERS.has(field.value ?? '');
     const scalar = (item: Json): Json => (isNumeric && typeof item === 'number' ? item : this.text(item, content));
     if (!MAPS.has(field.value ?? '') || !isMap(value)) return scalar(value);
-    return mapEntries(value, (key, item) => [this.key(key, item), scalar(item)]);
+    const isCount = (key: string, item: Json): boolean => typeof item === 'string' && OWN_COUNT.test(`${key}=${item}`);
+    return mapEntries(value, (key, item) => [this.key(key, item), isCount(key, item) ? this.keep(item) : scalar(item)]);
   }
 
   /**

@@ -1,5 +1,5 @@
 // What a report may show if values are hidden. Everything that this file does not list is hidden.
-import { OUTLIVES_APP, QUORUM } from '../../../model/identity/labels';
+import { OUTLIVES_APP, POD_INDEX_LABEL, QUORUM } from '../../../model/identity/labels';
 import { classNames, directoryNames } from '../../../model/values/server-words';
 
 /**
@@ -41,6 +41,8 @@ export function contentOf(type: string, field: string): Content {
 export const NAME = /^[\w./-]{1,253}$/;
 /** An image reference. It has no room for the `user:password@` of a URL. */
 export const IMAGE = /^(?:[\w.-]+:\d{1,5}\/)?[a-z\d][a-z\d._/-]*(?::\w[\w.-]*)?(?:@sha256:[\da-f]{64})?$/;
+/** One of our annotations that count pods or copies, as `key=value`. */
+export const OWN_COUNT = /^cdk8s-stateful\.dev\/(?:copies=|replicas=\d{1,4}-|bootstrap=together, )\d{1,4}$/;
 export const QUANTITY = /^\d{1,12}(?:\.\d{1,3})?(?:[KMGTPE]i|[mkMGTPE%])?$/;
 
 export const CHOICES: ReadonlySet<string> = new Set([
@@ -52,7 +54,7 @@ export const CHOICES: ReadonlySet<string> = new Set([
     In NotIn Exists DoesNotExist Equal NoSchedule PreferNoSchedule NoExecute DoNotSchedule ScheduleAnyway
     IfHealthyBudget AlwaysAllow RuntimeDefault Unconfined Localhost ALL Opaque File FallbackToLogsOnError
     metadata.name metadata.namespace spec.nodeName status.podIP status.hostIP privileged baseline restricted
-    true false cdk8s Helm ${QUORUM}`),
+    true false cdk8s Helm ${QUORUM} metadata.labels['${POD_INDEX_LABEL}']`),
   ...Object.values(OUTLIVES_APP),
   ...classNames(),
 ]);

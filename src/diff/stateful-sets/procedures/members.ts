@@ -47,12 +47,13 @@ export function changedMembers(transition: Transition, fieldChanges: readonly Fi
   if (combined) return combined;
   const writer = new MemberWriter(transition, steps, members.container, newMembers.container);
   const manualSteps = ruleId === 'diff-replicas-up' ? writer.grow() : writer.shrink();
-  return writer.isComplete ? { ruleIds: [ruleId], ...manualSteps, back: [] } : UNKNOWN_COMMANDS;
+  return writer.isComplete ? { ruleIds: [ruleId], ...manualSteps, back: [], quoted: writer.quoted } : UNKNOWN_COMMANDS;
 }
 
 class MemberWriter {
   /** False once a step has needed a setting that cannot be put into a command. */
   isComplete = true;
+  readonly quoted: string[] = [];
   private readonly commands: SetCommands;
 
   constructor(
@@ -156,6 +157,7 @@ class MemberWriter {
       commands,
     } = this;
     const ordinal = old.spec.ordinals.start + index;
+    this.quoted.push(this.old.name);
     const setting = (names: SettingPatterns) => {
       const [first, ...more] = container.inPod(ordinal).ownValuesOf(names);
       this.isComplete &&=
@@ -164,6 +166,7 @@ class MemberWriter {
         !first.secret &&
         !first.unknown &&
         shellWord(first.value) === first.value;
+      this.quoted.push(first?.value ?? '');
       return first?.value ?? '';
     };
     return {

@@ -45,6 +45,7 @@ export function scaledDown(transition: Transition, fieldChanges: readonly FieldC
   const leavesDataBehind = mayHoldOwnData(transition);
   return {
     ruleIds: ['diff-replicas-down'],
+    quoted: [],
     ...(leavesDataBehind && { leavesDataBehind }),
     before: [
       PAUSED,

@@ -33,6 +33,7 @@ export function fewerShards(transition: Transition, fieldChanges: readonly Field
   const writer = new ShardWriter(transition, commands);
   return {
     ruleIds: [RULE_ID],
+    quoted: [],
     before: [PAUSED, ...writer.functions(), commands.ready, commands.retains('whenScaled')],
     steps: [
       ...removed.flatMap((ordinal) => [writer.moveData(ordinal), writer.removePod(ordinal)]),
