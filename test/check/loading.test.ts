@@ -111,6 +111,20 @@ describe('loading a YAML file', () => {
     expect(kinds(`${text}---\nkind: B\n`)).toEqual([]);
   });
 
+  test.each([
+    ['an ApplicationSet', 'kind: ApplicationSet\nname: "{{path}}"\npath: apps/{{.path}}\npatch: |\n  {{- if .a }}\n'],
+    [
+      'an alert with quoted actions',
+      `kind: PrometheusRule\nsummary: '{{ $labels.pod }} is "down"'\nb: ["{{ $value }}"]\n`,
+    ],
+  ])('reports a typo in %s at its own position', (_, text) => {
+    expect(problems(`${text}a: b: c\n`)).toEqual([{ id: 'yaml-syntax', offset: text.length + 4 }]);
+  });
+
+  test('takes an ApplicationSet with the actions of Helm for a template', () => {
+    expect(problems('kind: ApplicationSet\n{{- if .Values.a }}\n')).toEqual([{ id: 'yaml-template', offset: 21 }]);
+  });
+
   test('does not take a file for a template because a ConfigMap value contains braces', () => {
     const text =
       'kind: ConfigMap\nmetadata: {name: rules}\ndata:\n  rules.yaml: |\n    summary: "{{ $labels.instance }} is down"\n  line: "{{ $value }}"\n';

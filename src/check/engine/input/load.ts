@@ -1,7 +1,7 @@
 import { DocumentItem, itemsOf } from './list-items';
 import { hasTypeKeys, isList, kindProblems } from './missing-kind';
 import type { Source } from './source';
-import { isTemplated, templateProblem } from './template-text';
+import { isTemplate, isTemplated, templateProblem } from './template-text';
 import { addNew } from '../../../model/values/collections';
 import type { FieldPath, Json } from '../../../model/values/json';
 import { AliasedText } from '../../../model/yaml/alias-budget';
@@ -79,7 +79,7 @@ export function load(source: Source): LoadedSource {
       document = readDocument(chunk.text, { aliased, isLenient });
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
-      const template = templateProblem(text);
+      const template = isTemplate(text) && templateProblem(text);
       if (template) return { objects: [], problems: [{ source, problem: template }] };
       refuse(inText(error.problem, chunk));
       continue;

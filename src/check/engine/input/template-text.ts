@@ -5,6 +5,16 @@ import { causing } from '../../../text/message';
 
 const ACTION = /\{\{|\{%/;
 
+/** A scalar in quotes. Actions in it are valid YAML, so they are not the reason why a file cannot be read. */
+const QUOTED = /(?<=^|[\s[,:])(?:"[^"\n]*"|'[^'\n]*')(?=[ \t]*(?:[,\]}#:]|$))/gm;
+const OF_HELM = /\{\{[^{}]*(?:\.Values|\.Release|\.Chart|include ")/;
+const APPLICATION_SET = /^kind: *["']?ApplicationSet\b/m;
+
+/** Whether a text that is no valid YAML is a template. An ApplicationSet has actions of its own, which Argo CD fills in. */
+export function isTemplate(text: string): boolean {
+  return OF_HELM.test(text) || (!APPLICATION_SET.test(text) && ACTION.test(text.replace(QUOTED, '')));
+}
+
 /** Reports an unrendered template; undefined if the text has no template action. */
 export function templateProblem(text: string): InputProblem | undefined {
   const found = ACTION.exec(text);
