@@ -1,4 +1,5 @@
 import type { ComparedContainer } from './compared-container';
+import { foldersAbove } from '../../check/engine/kustomize/file-tree';
 import { BESIDE_DATA } from '../../facts/helpers';
 import type { Value } from '../../model/objects/containers/container-inputs';
 import { isScript } from '../../model/objects/containers/container-scripts';
@@ -13,7 +14,7 @@ const NAMED_PATH = /(?<![\w.-])([\w.-]+)["']?[ \t:=]+["']?(\/[\w./@-]+(?:,\/[\w.
 /** A reference to a variable, as Kubernetes or a shell writes it. */
 const REFERENCE = /^\$(?:\w+|\(\w+\)|\{\w+(?:[#%][^\s}]*)?\})/;
 /** An option that names the program's one directory, as SeaweedFS's `-dir` and `-mdir` do. */
-const PLAIN_DIRECTORY = /^--?m?dir(ectory)?$/;
+export const PLAIN_DIRECTORY = /^--?m?dir(ectory)?$/;
 /** The words of a name that show that its directory has no data. */
 const OTHER_CONTENT =
   /\b(log(s|ging)?|te?mp|scratch|cache|conf(ig(uration)?)?|certs?|tls|ssl|plugins?|backups?|sock(ets?)?|pid|lock|pprof|profile|heap ?dump|route|context)(dir(ectory)?|path|file|folder)?\b/;
@@ -21,7 +22,9 @@ const OTHER_CONTENT =
 const LOG_OF_CHANGES = /\b(raft|wal|commit|redo|bin|txn?|transaction) ?logs?/;
 /** Programs of a script whose options are no settings of the server. */
 const FILE_TOOL =
-  /^(\[\[?|test|cd|ls|du|df|stat|find|mkdir|rm|rmdir|chown|chgrp|chmod|cp|mv|ln|install|rsync|tar|mountpoint)$/;
+  /^(\[\[?|test|cd|ls|du|df|stat|find|mkdir|rm|rmdir|chown|chgrp|chmod|cp|mv|ln|install|rsync|tar|mountpoint|echo|printf)$/;
+const FILE_URL = /(?<![\w.-])([\w.-]+)["']?[ \t:=]+["']?(?:jdbc:\w+:)?(?:file|sqlite3?):\/*(\/[\w./@-]+)/g;
+const PATH_WITHOUT_EXTENSION = /^(?:\/[\w.@-]+)*\/[\w@-]+\/?$/;
 
 export interface NamedPath extends Value {
   /** The reference that names a subdirectory of `value`, if the path goes on with one. */
@@ -48,6 +51,24 @@ export function namedPaths(container: ComparedContainer): NamedPath[] {
     .filter(({ value }) => value.includes('/'))
     .flatMap((source) => [...source.value.matchAll(NAMED_PATH)].flatMap((match) => pathsIn(source, match)))
     .filter(({ value }) => !value.startsWith('//'));
+}
+
+/** The paths in the URLs of files, and those that the last command gets without an option, as in `serve /data`. */
+export function barePaths(container: ComparedContainer): Value[] {
+  const urls = [...container.text.matchAll(FILE_URL)].filter(([, name]) => !namesOtherContent(name));
+  const [program = '', ...args] = container.commands.at(-1)?.words.map(({ word }) => word) ?? [];
+  const positional = args.filter((word, i) => PATH_WITHOUT_EXTENSION.test(word) && !/^-[^=]*$/.test(args[i - 1]));
+  const paths = [...urls.map(([, , path]) => path), ...(FILE_TOOL.test(baseName(program)) ? [] : positional)];
+  return paths.filter((path) => !namesOtherContent(path)).map((path) => ofContainer(container, path));
+}
+
+/** Whether a container may still use a path: through a variable, its working directory, or a directory above it. */
+export function mayStillUse({ text, holder }: ComparedContainer, { name, value }: Value): boolean {
+  const above = foldersAbove(`${normalPath(value)}/`).filter((folder) => folder.startsWith('/'));
+  const isNamed = new RegExp(`(?<![\\w.-])(${above.map(RegExp.escape).join('|')})/?(?![\\w./-])`).test(text);
+  const readsVariable = name !== '' && new RegExp(`${RegExp.escape(name)}["']?[ \\t:=]+\\S*\\$`).test(text);
+  const { workingDir } = holder.container;
+  return isNamed || readsVariable || (Boolean(workingDir) && ['/', ...above].includes(normalPath(scalar(workingDir))));
 }
 
 function pathsIn(source: Value, { 0: whole, 1: name, 2: paths, index }: RegExpExecArray): NamedPath[] {

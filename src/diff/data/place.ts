@@ -1,6 +1,16 @@
 // Finds the data directories without model/paths, because it must also consider the uncertain ones that check skips.
 import type { ComparedContainer } from './compared-container';
-import { DATA_SETTING, type NamedPath, ofContainer, namedPaths, isSameSetting, namesData } from './named-paths';
+import {
+  DATA_SETTING,
+  PLAIN_DIRECTORY,
+  type NamedPath,
+  barePaths,
+  mayStillUse,
+  ofContainer,
+  namedPaths,
+  isSameSetting,
+  namesData,
+} from './named-paths';
 import type { DataOutcome } from './outcome';
 import {
   EMPTY_DIR,
@@ -170,8 +180,11 @@ class DataDirectories {
     // If only the mount changes, the hazard is about the mount, and so is the id that users have accepted.
     const onlyMountChanges = (setting: Value): boolean =>
       !settings.some(follows) && successorsOf(setting).some(({ value }) => value === setting.value);
+    // Beside an option for the data that stays, another setting with the same path may mean anything.
+    const keepsDataOption = settings.some((each) => follows(each) && namesData(old, each, []));
+    const needsName = (each: Value) => onlyMountChanges(each) || (keepsDataOption && !PLAIN_DIRECTORY.test(each.name));
     const misplaced = settings.find(
-      (each) => !follows(each) && namesData(old, each, onlyMountChanges(each) ? [] : dataDirectories),
+      (each) => !follows(each) && namesData(old, each, needsName(each) ? [] : dataDirectories),
     );
     if (misplaced) {
       const successors = successorsOf(misplaced);
@@ -187,6 +200,8 @@ class DataDirectories {
     if (isSameLocation(mount, there)) {
       const ofData = settings.filter((each) => !each.subdirectory && namesData(old, each, dataDirectories));
       if (ofData.some((each) => this.reportMoveIntoSubdirectory(each, successorsOf(each)))) return;
+      const gone = oldPaths.filter((each) => successorsOf(each).length === 0 && namesData(old, each, dataDirectories));
+      if (isClaim && ofData.length === 0) this.reportDropped([...gone, ...barePaths(old)], mount);
       const isOwnData = !mount.isShared || settings.some(({ name }) => DATA_SETTING.test(name));
       return isOwnData ? this.checkWritable(mount.at) : this.reviewSharedFolder(mount.at);
     }
@@ -202,6 +217,18 @@ class DataDirectories {
       return;
     }
     this.moved(mount, there, ofContainer(next, mount.at));
+  }
+
+  /** Reports a path on a PVC that the container no longer has, unless its image is known to use that PVC by default. */
+  private reportDropped(paths: readonly Value[], mount: Mount): void {
+    const { old, next } = this;
+    if (next.release && dataDirectoriesOf(next).some((each) => mountOf(next, each)?.at === mount.at)) return;
+    const isDropped = paths.some((each) => mountOf(old, each.value) === mount && !mayStillUse(next, each));
+    if (!isDropped || next.unreadSource(old)) return;
+    const message =
+      `container "${next.name}" no longer names its data directory on ${mount.title}, so it starts without its data; ` +
+      'keep the absolute path, or accept this hazard if the image uses that directory by default';
+    this.outcome.hazard(RULE, next.holder.path, message, { what: mount.volume, values: [] });
   }
 
   /** Reports a setting that goes from `/data` to a path such as `/data/$(POD)`, and returns whether it does. */

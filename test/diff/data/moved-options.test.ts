@@ -112,3 +112,70 @@ test('a new subPath has the same id whether or not an option names a directory i
   expect(withOption).toHaveLength(1);
   expect(withOption).toEqual(without);
 });
+
+describe('a container of an unknown image that no longer names its data path', () => {
+  const line = (words: string): Short => ({ args: words.split(' ') });
+  const DATA = line('--data-dir=/data/db');
+
+  test.each<[string, Short, Short]>([
+    ['the option becomes relative', DATA, line('--data-dir=db')],
+    ['the option becomes empty', DATA, line('--data-dir=')],
+    ['the option is removed', DATA, line('--port=1')],
+    ['only the option for logs stays', line('--data-dir=/data/db --log-dir=/data/logs'), line('--log-dir=/data/logs')],
+    ['a variable is removed', { env: { STORE_DATA: '/data' } }, {}],
+    ['a key of a file is removed', { file: 'storage: /data/db\nport: 1' }, { file: 'port: 1' }],
+    ['a URL gets another path', line('--storage=file:///data/db'), line('--storage=file:///var/db')],
+    ['a URL leads to a bucket', { env: { URL: 'file:///data' } }, { env: { URL: 's3://bucket' } }],
+    ['a URL of SQLite changes', { env: { URL: 'sqlite:////data/a.db' } }, { env: { URL: 'sqlite:////srv/a.db' } }],
+    ['a URL of H2 changes', { env: { URL: 'jdbc:h2:file:/data/a' } }, { env: { URL: 'jdbc:h2:mem:a' } }],
+    ['a positional path leaves the volume', line('store serve /data'), line('store serve /srv')],
+    ['a positional path gets a subdirectory', line('store serve /data'), line('store serve /data/v2')],
+    ['a positional path after a flag changes', line('serve --quiet /data'), line('serve --quiet /srv')],
+    ['a positional path in a script changes', script('exec store PATH')('/data'), script('exec store PATH')('/srv')],
+  ])('is a hazard if %s', (_, old, next) => {
+    expect(hazardsOf(old, next)).toEqual(['diff-data-moved']);
+  });
+
+  test.each<[string, Short, Short]>([
+    ['the path moves into a variable', DATA, { env: { STORE_DATA_DIR: '/data/db' } }],
+    ['the option is renamed', DATA, line('--storage.path=/data/db/')],
+    ['another option names the directory above it', DATA, line('--home=/data')],
+    ['the working directory leads to it', DATA, { ...line('--data-dir=db'), container: { workingDir: '/data' } }],
+    [
+      'the option reads a variable',
+      DATA,
+      { ...line('--data-dir=$(D)'), env: { D: { secretKeyRef: { name: 'a', key: 'b' } } } },
+    ],
+    ['an unread ConfigMap may have it', DATA, { container: { envFrom: [{ configMapRef: { name: 'elsewhere' } }] } }],
+    ['another option for the data stays', line('--data-dir=/data/db --wal-dir=/data/db/wal'), DATA],
+    ['a URL of settings is removed', { env: { CONFIG_URL: 'file:///data/a' } }, {}],
+    ['a script on the volume is no longer run', line('sh /data/start.sh'), line('store')],
+    ['a chown is removed', script('chown -R 1 PATH; exec store')('/data'), script('exec store')('')],
+    ['an echo is removed', script('echo using PATH; exec store')('/data'), script('exec store')('')],
+  ])('passes if %s', (_, old, next) => {
+    expect(hazardsOf(old, next)).toEqual([]);
+  });
+
+  test.each<[string[], string[]]>([
+    [['/data/db'], []],
+    [['/var/lib/store'], ['diff-data-moved', 'diff-data-ephemeral']],
+  ])('gives, if the stated directories of the image are %j, the hazards %j', (directories, hazards) => {
+    expect(hazardsOf(DATA, line('--port=1'), directories)).toEqual(hazards);
+  });
+
+  test.each<[string, string, string]>([
+    ['redis:8.2', '/data', 'redis-server --dir /data'],
+    ['prom/prometheus:v3.5.0', '/prometheus', '--storage.tsdb.path=/prometheus'],
+  ])('passes for %s, whose default is %s', (image, at, words) => {
+    expect(hazardsOf({ image, at, ...line(words) }, { image, at })).toEqual([]);
+  });
+});
+
+test.each<[string, string[]]>([
+  ['--disk-check=PATH', []],
+  ['-dir=PATH', ['diff-data-moved']],
+  ['--wal-dir=PATH', ['diff-data-moved']],
+])('beside an option for the data that stays, a subdirectory in %s gives %j', (option, hazards) => {
+  const spelling = args(`--data-dir=/data ${option}`);
+  expect(hazardsOf(spelling('/data'), spelling('/data/tables'))).toEqual(hazards);
+});
