@@ -107,3 +107,26 @@ describe('a server whose egress is restricted', () => {
     expect(warningsOf('Kafka', ISOLATED)).toEqual([]);
   });
 });
+
+describe('a client that names the Service of Postgres without connect()', () => {
+  const warningsWith = (admitsReports: boolean) =>
+    renderedServer('Postgres', {}, (server, chart) => {
+      const deployment = (name: string, envVariables = {}) =>
+        new kplus.Deployment(chart, name, { metadata: { name }, containers: [{ image: 'shop:1', envVariables }] });
+      server.connect(deployment('shop'));
+      const reports = deployment('reports', { PGHOST: kplus.EnvValue.fromValue(server.endpoint.hostname) });
+      server.workload.addNetworkPolicy({ clients: admitsReports ? [reports] : [] });
+    })
+      .server.workload.findings.filter(({ ruleId }) => ruleId === 'network-policy-admits-clients')
+      .map(({ severity, message }) => `${severity}: ${message}`);
+
+  test('gets a warning if addNetworkPolicy() leaves it out', () => {
+    expect(warningsWith(false)).toEqual([
+      expect.stringMatching(/^warning: no NetworkPolicy lets Deployment "reports" connect/),
+    ]);
+  });
+
+  test('gets none once it is among the clients', () => {
+    expect(warningsWith(true)).toEqual([]);
+  });
+});

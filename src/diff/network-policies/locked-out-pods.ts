@@ -88,12 +88,11 @@ function effectOf(policy: Json, direction: Direction, selected: readonly Workloa
   // A selector with nothing but an index may be meant for the members of the policy's own StatefulSet.
   const namesOwnPods = ({ set }: Workload): boolean =>
     set !== undefined && peerSelectorsOf(policy, direction).every((selector) => selectsSomePod(selector, set));
-  if (selected.some(namesOwnPods)) return undefined;
+  // A policy that names the only pod may just mean the primary.
+  if (from === 1 || selected.some(namesOwnPods)) return undefined;
   const [first] = selected;
   const title = first ? `${first.object.kind} ${nameOf(first.object)}` : 'the pods that it selects';
-  if (direction === 'ingress') return `those cannot connect to ${title}`;
-  // A client that names the only pod may just need the primary.
-  return from > 1 ? `${title} cannot connect to those` : undefined;
+  return direction === 'ingress' ? `those cannot connect to ${title}` : `${title} cannot connect to those`;
 }
 
 function peerSelectorsOf({ spec }: Json, direction: Direction): Json[] {

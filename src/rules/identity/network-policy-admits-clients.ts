@@ -1,5 +1,7 @@
 import { isDeclared } from '../../model/objects/declared';
+import { namesOfUsers } from '../../model/objects/hosts/host-users';
 import { textsOf } from '../../model/objects/hosts/peer-names';
+import { connectionsTo } from '../../model/objects/network/client-connections';
 import { closing, letsOthersIn, type Listening, nameMembers } from '../../model/objects/network/network-policies';
 import { type ServiceView, serviceViews } from '../../model/objects/network/services';
 import type { SetView } from '../../model/objects/set-view';
@@ -9,11 +11,12 @@ import { CONTAINER } from '../constraints/rows';
 import { PEER_PORT_NAME, peerPortsOf } from '../readers/peer-ports';
 import type { Rule } from '../rule';
 
+const FIX = 'add the clients to ingress, for example - from: [{ podSelector: { matchLabels: { app: shop } } }]';
+
 export const networkPolicyAdmitsClients: Rule = {
   id: 'network-policy-admits-clients',
   severity: 'warning',
-  title:
-    'NetworkPolicies that allow traffic between the members of a StatefulSet also allow the clients of its Services',
+  title: 'the NetworkPolicies of a StatefulSet allow the clients of its Services',
   source:
     'kubernetes.io/docs/concepts/services-networking/network-policies (a pod that a policy selects is closed but for what some policy allows)',
   dependsOn: [
@@ -47,8 +50,15 @@ export const networkPolicyAdmitsClients: Rule = {
           `the NetworkPolicies allow only the members of StatefulSet ${shown(set.name)} to connect to port ${ports[0].port}`,
           `clients of Service ${shown(view.name)} cannot connect`,
         ),
-        fix: 'add the clients to ingress, for example - from: [{ podSelector: { matchLabels: { app: shop } } }]',
+        fix: FIX,
       });
+    }
+    for (const set of all.sets.filter((each) => !reported.has(each) && closing(each, 'ingress').length > 0)) {
+      const refused = connectionsTo(set).flatMap(({ client, closedFor }) => (closedFor === 'ingress' ? client : []));
+      if (refused.length === 0) continue;
+      const what = `no NetworkPolicy lets ${namesOfUsers(refused)} connect to StatefulSet ${shown(set.name)}`;
+      const message = explained(what, 'those pods name one of its Services, and their connections time out');
+      report({ object: closing(set, 'ingress')[0], set, path: ['spec', 'ingress'], message, fix: FIX });
     }
   },
 };

@@ -1,11 +1,12 @@
+import { namedPort } from '../../model/objects/containers/container-ports';
 import { isDeclared } from '../../model/objects/declared';
 import { namespaceOf } from '../../model/objects/object-set';
 import { isHook, isIndependent, isJob, isScaledToZero, title } from '../../model/objects/other-workloads';
 import { hasNamedMembers, runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
-import { type Workload, cleaned, workloadsOf } from '../../model/objects/workloads';
+import { type Workload, cleaned, podTemplateOf, workloadsOf } from '../../model/objects/workloads';
 import { BEFORE_DELETING } from '../../model/values/argo-cd-tracking';
-import { type Json, map, shown } from '../../model/values/json';
+import { type Json, list, map, shown } from '../../model/values/json';
 import { isEmptySelector, mapSelects, selects } from '../../model/values/selector';
 import { abridged, firstFew } from '../../model/values/up-to-three';
 import { manualPage } from '../../text/manual';
@@ -140,7 +141,14 @@ function sharesUsedService(set: SetView, others: ReadonlyArray<Pick<Workload, 'l
 }
 
 /** Whether an object acts on the pods of both. `pdb-not-for-rollouts` judges a PodDisruptionBudget of two StatefulSets. */
-function isCoveredTogether({ scaler, services, budgets }: SetView, { labels, set }: Workload): boolean {
-  if (scaler !== undefined || services.some(({ spec }) => mapSelects(spec.selector, labels))) return true;
-  return set === undefined && budgets.some(({ spec }) => selects(spec.selector, labels));
+function isCoveredTogether({ scaler, services, budgets, all }: SetView, other: Workload): boolean {
+  if (scaler !== undefined || services.some((service) => leadsTo(service, podTemplateOf(other, all)))) return true;
+  return other.set === undefined && budgets.some(({ spec }) => selects(spec.selector, other.labels));
+}
+
+/** A Service sends nothing to a pod that lacks the name of its target port, unless it is headless. */
+function leadsTo({ spec }: Json, pods: SetView): boolean {
+  const isMissing = (port: Json): boolean => typeof port?.targetPort === 'string' && !namedPort(pods, port);
+  const lacksPorts = spec.clusterIP !== 'None' && list(spec.ports).length > 0 && list(spec.ports).every(isMissing);
+  return mapSelects(spec.selector, pods.templateLabels) && !lacksPorts;
 }

@@ -82,3 +82,12 @@ test("a higher maximum of an autoscaler is a hazard if another workload's policy
   ];
   expect(outcome(withMaximum(3), withMaximum(5)).hazards).toEqual(['diff-replicas-up']);
 });
+
+test('a scale-up from one pod is only listed for review if a policy admits that pod by its name', () => {
+  const others = [store(), admitting([byName(0)])];
+  const { hazards, reviews } = outcome(
+    [...rendering({ replicas: 1 }), ...others],
+    [...rendering({ replicas: 2 }), ...others],
+  );
+  expect({ hazards, reviews }).toEqual({ hazards: [], reviews: expect.arrayContaining(['spec.replicas']) });
+});

@@ -620,6 +620,31 @@ describe('workload-selector-overlap', () => {
   const server = { name: 'server', image: 'example.com/server:1', args: ['serve'], ports: [{ containerPort: 80 }] };
   const tools = { name: 'tools', image: 'example.com/tools:1', args: ['unlock'] };
 
+  test.each<[string, object, object[], boolean]>([
+    ['a name that the Job lacks', { ports: [{ port: 80, targetPort: 'http' }] }, [], false],
+    [
+      'a name that the Job has',
+      { ports: [{ port: 80, targetPort: 'http' }] },
+      [{ name: 'http', containerPort: 80 }],
+      true,
+    ],
+    ['a number', { ports: [{ port: 80 }] }, [], true],
+    ['a name, and is headless', { clusterIP: 'None', ports: [{ port: 80, targetPort: 'http' }] }, [], true],
+  ])("decides whether clients reach a Job's pod if the Service targets %s", (_, spec, ports, isReached) => {
+    const [finding] = afterChange(workloadSelectorOverlap, ({ set, objects }) => {
+      objects.find(({ kind }) => kind === 'Service').spec = { selector: set.spec.selector.matchLabels, ...spec };
+      objects.splice(0, objects.length, ...objects.filter(({ kind }) => kind !== 'PodDisruptionBudget'));
+      const template = { metadata: set.spec.template.metadata, spec: { containers: [{ ...tools, ports }] } };
+      objects.push({
+        apiVersion: 'batch/v1',
+        kind: 'Job',
+        metadata: { name: 'a', namespace: 'prod' },
+        spec: { template },
+      });
+    });
+    expect([finding.severity !== 'info', finding.message.includes('send clients')]).toEqual([isReached, isReached]);
+  });
+
   test.each([
     ['runs the same server', [server], [server], true],
     ['runs the same server with other options', [server], [{ ...server, args: ['serve', '--dev'] }], true],

@@ -18,6 +18,8 @@ export interface HostUser {
   readonly isRoute: boolean;
   /** Whether it names one pod below the Service, as in `db-0.db` or `$(POD_NAME).db`. */
   readonly isOfPod?: boolean;
+  /** Whether only a dot makes the word look like a host, as in `redis.conf`. */
+  readonly isGuess?: boolean;
 }
 
 /** Captures the scheme, the host and the port of anything that may be an address. */
@@ -40,7 +42,7 @@ export function usersOfHost(all: ObjectSet, namespace: string, name: string): re
 }
 
 /** The kinds and names of the first few users, for a message. */
-export function namesOfUsers(users: readonly HostUser[]): string {
+export function namesOfUsers(users: ReadonlyArray<Pick<HostUser, 'object'>>): string {
   return abridged([...new Set(users.map(({ object }) => `${object.kind} ${shown(object.metadata?.name)}`))]);
 }
 
@@ -110,5 +112,8 @@ function add(index: Index, host: string, user: HostUser): void {
   // An object without a namespace may be applied to the one that a full name contains.
   const namespaces =
     namespace !== '' && (labels.includes('svc') || labels.length === names.length + 1) ? [namespace, ''] : [namespace];
-  for (const each of namespaces) for (const name of names) append(index, `${each}/${name}`, user);
+  const guess = labels.includes('svc') || user.port !== undefined ? user : { ...user, isGuess: true };
+  for (const each of namespaces) {
+    for (const name of names) append(index, `${each}/${name}`, each === namespace ? user : guess);
+  }
 }

@@ -1,0 +1,65 @@
+import { type Direction, type Listening, closing, letsThrough } from './network-policies';
+import { serviceViews } from './services';
+import { unreadPolicies } from './unread-policies';
+import { APP_PART_OF, CLASS_ANNOTATION } from '../../identity/labels';
+import { type Json, list } from '../../values/json';
+import { namedPort } from '../containers/container-ports';
+import { usersOfHost } from '../hosts/host-users';
+import { objectsRead } from '../hosts/peer-names';
+import { oncePerInput } from '../per-container';
+import type { SetView } from '../set-view';
+import { otherPodTemplates } from '../workloads';
+
+/** The workloads whose settings name a Service of a server, each with the direction that NetworkPolicies close, if any. */
+export function connectionsTo(server: SetView): Array<{ client: SetView; closedFor?: Direction }> {
+  if (server.pod.hostNetwork === true || hasUnreadPolicies(server.all)) return [];
+  const ofOnePod = servicesOfOnePod(server.all).get(server) ?? [];
+  return [...server.services, ...ofOnePod.map(({ service }) => service)].flatMap(({ metadata, spec }) =>
+    usersOfHost(server.all, server.namespace, metadata?.name).flatMap(({ object, port, isGuess }) => {
+      const ports = isGuess ? [] : portsBehind(server, spec, port);
+      const clients = podsUsing(server.all).get(object) ?? [];
+      const running = clients.filter((client) => ports.length > 0 && isClient(client, server));
+      return running.map((client) => ({ client, closedFor: closedDirection(client, server, ports) }));
+    }),
+  );
+}
+
+const servicesOfOnePod = oncePerInput((all) => Map.groupBy(serviceViews(all), ({ member }) => member?.set));
+
+/** A policy of Cilium or Calico may allow any connection. */
+const hasUnreadPolicies = oncePerInput((all) => unreadPolicies(all.objects).length > 0);
+
+/** The pods of each workload, and those that read each ConfigMap or Secret. */
+const podsUsing = oncePerInput((all) => {
+  const index = new Map<Json, SetView[]>();
+  for (const pods of [...all.sets, ...otherPodTemplates(all)]) {
+    for (const object of [pods.object, ...objectsRead(pods)]) index.getOrInsert(object, []).push(pods);
+  }
+  return index;
+});
+
+/** The members, and the helpers of a server class, have rules of their own. */
+function isClient({ object, name, spec, pod, templateLabels }: SetView, server: SetView): boolean {
+  const isHelper = CLASS_ANNOTATION in server.annotations && templateLabels[APP_PART_OF] === server.name;
+  const isMember = object.kind === server.object.kind && name === server.name;
+  return !isHelper && !isMember && spec.replicas !== 0 && pod.hostNetwork !== true;
+}
+
+/** The ports of the pods on which a connection may arrive. A client that names no port does not mean the metrics. */
+function portsBehind(server: SetView, { clusterIP, ports }: Json, named?: number | string): Listening[] {
+  if (clusterIP === 'None' && typeof named === 'number') return [{ port: named }];
+  const meant = list(ports).filter((each) => each && (named ? each.port === named : !/metric|export/.test(each.name)));
+  return meant.flatMap((each) => {
+    const target = clusterIP === 'None' ? each.port : (each.targetPort ?? each.port);
+    const port = typeof target === 'string' ? namedPort(server, each)?.containerPort : target;
+    return Number.isInteger(port) ? { port, protocol: each.protocol } : [];
+  });
+}
+
+function closedDirection(client: SetView, server: SetView, ports: readonly Listening[]): Direction | undefined {
+  return (['ingress', 'egress'] as const).find((direction) => {
+    const [own, other] = direction === 'ingress' ? [server, client] : [client, server];
+    const policies = closing(own, direction);
+    return policies.length > 0 && !ports.some((port) => letsThrough(own, other, policies, direction, port));
+  });
+}
