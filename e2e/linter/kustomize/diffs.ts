@@ -165,7 +165,10 @@ export function declareDiffs(): void {
       .commit()
       .write({ 'base/db.yaml': BASE.replace('16.4', '16.5') });
     outcomes.push(await diff(app.folder));
-    for (const { code, json } of outcomes) deepStrictEqual([code, json.notJudged[0].topic], [0, 'unrendered']);
+    // The overlay has a StatefulSet, so it must be built, but none of these failures is the hazard of a broken build.
+    for (const outcome of outcomes) {
+      deepStrictEqual([outcome.code, hazardsOf(outcome), outcome.json.notJudged[0].topic], [2, [], 'unrendered']);
+    }
 
     strictEqual((await diff(app.folder, { requireBuild: true })).code, 2);
     app.write({ '.cdk8s-stateful.yaml': 'allowUnbuilt: {paths: [prod]}' });
@@ -210,7 +213,7 @@ export function declareDiffs(): void {
     rmSync(app.path('base/note.yaml'));
     strictEqual((await diff(app.folder, { requireBuild: true })).code, 2);
     const { code, text } = await diff(app.folder);
-    strictEqual(code, 0);
+    strictEqual(code, 2);
     match(text, /HEAD:base\/note\.yaml needs a Git filter/);
   });
 

@@ -18,5 +18,5 @@ export function whyNotExplained(id: string): string | undefined {
   }
   if (RETIRED_IDS.includes(id)) return `${id} is no longer reported, so you can remove it wherever you name it`;
   if (!id.startsWith('diff-')) return undefined;
-  return `diff has no id ${id}${nearest(id, new Set(Object.keys(CATALOGUE)))}; ${manualPage('diff-ids.md')} lists all of them`;
+  return `diff has no id ${id}; write an id that ${manualPage('diff-ids.md')} lists${nearest(id, Object.keys(CATALOGUE))}`;
 }

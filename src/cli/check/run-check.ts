@@ -82,7 +82,7 @@ export async function runCheck(args: CheckArguments, out: (text: string) => void
   const found = check.runWithoutMerging();
   const requirement = { ...args, file: config, allowUnbuilt: wanted.allowUnbuilt };
   const complaint =
-    complaintAbout(found.summary.notBuilt ?? [], check.texts, requirement) ??
+    complaintAbout((args.requireBuild && found.summary.notBuilt) || [], check.texts, requirement) ??
     complaintAboutProgram('check', notBuiltWithData(check.texts), check.texts, requirement);
   const judged = complaint === undefined ? found : { ...found, unusable: true };
   const { result: unrecorded = judged, said } = baseline?.settle(judged, { disabled: wanted.disabled, config }) ?? {};
@@ -147,7 +147,7 @@ export function explain(
   if (rule === undefined) {
     throw new UsageError(
       whyNotExplained(id) ??
-        `there is no rule ${id}${nearest(id, ruleIds(others))}; cdk8s-stateful rules lists all of them`,
+        `there is no rule ${id}; write an id that cdk8s-stateful rules lists${nearest(id, ruleIds(others))}`,
     );
   }
   // Mention the API server only for manifest rules. It plays no part in rules about input or acknowledgements.
@@ -173,7 +173,7 @@ function settings(
   const [flag, unknown] = named.find(([, id]) => !known.has(id)) ?? [];
   if (unknown !== undefined) {
     throw new UsageError(
-      `${flag} ${unknown}: there is no such rule${nearest(unknown, known)}; cdk8s-stateful rules lists all of them`,
+      `${flag} ${unknown}: there is no such rule; write an id that cdk8s-stateful rules lists${nearest(unknown, known)}`,
     );
   }
   const minor = minorOf(kubernetesVersion);

@@ -1,11 +1,11 @@
-import { existsSync, lstatSync, readdirSync } from 'fs';
-import { resolve } from 'path';
+import { existsSync, globSync, lstatSync, readdirSync } from 'fs';
+import { join, resolve } from 'path';
 import picomatch from 'picomatch';
 import { sameDanglingLinks, wasDanglingIn } from './dangling-links';
 import { untouchedSince } from './untouched-files';
 import { Input, inputs } from '../files/inputs';
 import { withGlobSlashes } from '../files/path-argument';
-import { gitInputs, gitName, isAddedSince, wasFile } from '../git/git-files';
+import { filesBelow, gitInputs, gitName, isAddedSince, wasFile } from '../git/git-files';
 import { GitRevision } from '../git/git-revision';
 import { attempt } from '../process/attempt';
 import { UsageError } from '../process/usage-error';
@@ -50,6 +50,13 @@ export function sides(typed: readonly string[], revision?: string): Sides {
     found: [...foundBelow(paths[0], old), ...foundBelow(paths[1], next)],
     isUntouched: (file) => links.has(file),
   };
+}
+
+/** The files of the old directory that the new one lacks, also those that are no manifests. */
+export function removedFilesOf({ paths: [old, next], revision }: Sides): string[] {
+  const files = revision ? filesBelow(revision, old) : globSync('**/*.{json,yaml,yml}', { cwd: old });
+  const removed = files.filter((file) => !existsSync(join(next, file))).map((file) => join(old, file));
+  return revision ? removed.map((file) => gitName(revision.name, file)) : removed;
 }
 
 /** The files that were found in a folder or by a glob. `name` is the input's name if the path is itself a file. */

@@ -1,5 +1,5 @@
 import { isAddedByChange } from './added-acceptances';
-import { sides } from './diff-sides';
+import { removedFilesOf, sides } from './diff-sides';
 import { readSides } from './read-sides';
 import { DEFAULT_SETTINGS, type Settings } from '../../check/engine';
 import { CHECK_STDIN } from '../../check/engine/input/input-rules';
@@ -60,15 +60,17 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
     keyOf: (directory) => pathsOf(directory)[0],
     isAdded: (id) => file !== undefined && isAddedByChange(id, file, inputs),
   });
+  let removedFiles: string[] | undefined;
   const options = {
     minor,
     settings: { ...settings, acceptedHazards: broken.otherAcceptances, ...(hiddenValues && { hideValues: true }) },
     shippedScripts: assetsNamed,
     repairedFiles: repaired,
+    removedFiles: () => (removedFiles ??= removedFilesOf(inputs)),
     unused: unusedObjects(both.flatMap(({ texts }) => texts.groups)),
   };
   const ofBuilds = problems.length === 0 ? compareBuilds(...groupsOf(both), options, built.included) : undefined;
-  const unrendered = [...built.unrendered, ...[...repaired.values()].map(repairOf)];
+  const unrendered = [...built.unrendered, ...[...repaired].map(([old, next]) => repairOf(both[0].pathOf(old), next))];
   const filesToReview = [...unrenderedToReview(unrendered), ...built.outsideFiles];
   const compared = ofBuilds && broken.addedTo(withFilesToReview(ofBuilds, filesToReview));
   progress.clear();
@@ -90,15 +92,18 @@ export async function runDiff(args: DiffArguments, out: (text: string) => void):
     }),
   );
   const requirement = { ...args, file, allowUnbuilt: settings.allowUnbuilt };
+  // Without `--require-build`, a build that the change breaks only has its hazard.
+  const withData = built.notBuiltWithData.filter((each) => each.cause !== 'turned-off' && !built.failing.has(each));
   const complaint =
+    complaintAboutProgram('diff', args.requireBuild ? [] : withData, both[1].texts, requirement) ??
     complaintAbout(
-      built.notBuilt.filter(
+      (args.requireBuild ? built.notBuilt : withData).filter(
         (each) => !built.repaired.has(each) && !(built.failing.has(each) && broken.isAccepted(each.directory)),
       ),
       both[1].texts,
       requirement,
       new Set([...built.failing].map(({ directory }) => directory)),
-    ) ?? complaintAboutProgram('diff', built.notBuiltWithData, both[1].texts, requirement);
+    );
   if (complaint !== undefined) {
     process.stderr.write(`${complaint}\n`);
     return Exit.UNUSABLE;

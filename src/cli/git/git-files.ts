@@ -62,6 +62,12 @@ export function wasFile(revision: GitRevision, path: string): boolean {
   return entryAt(revision, path)?.kind === 'file';
 }
 
+/** The paths of all files in a directory of a revision, written from that directory. */
+export function filesBelow(revision: GitRevision, path: string): string[] {
+  const top = entryAt(revision, path);
+  return top?.kind === 'directory' ? [...walk(revision, '', top.path, new Set())].map(({ way }) => way) : [];
+}
+
 function entryAt(revision: GitRevision, path: string): GitEntry | undefined {
   const target = revision.follow(resolve(path));
   return target === undefined ? undefined : revision.entryAt(target);

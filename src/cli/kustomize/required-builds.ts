@@ -27,8 +27,9 @@ export interface BuildRequirement extends BuildArguments {
 }
 
 /**
- * The message that goes with exit code 2 if `--require-build` is not met; undefined if it is met or not set.
+ * The message that goes with exit code 2; undefined if the settings allow all these kustomizations.
  *
+ * @param notBuilt those that had to be built: all with `--require-build`, and otherwise those with data that `diff` compares
  * @param texts the manifests that have these kustomizations, in their new version
  * @param mustBeRepaired the directories for which no setting is suggested
  */
@@ -38,7 +39,6 @@ export function complaintAbout(
   requirement: BuildRequirement,
   mustBeRepaired: ReadonlySet<string> = new Set(),
 ): string | undefined {
-  if (!requirement.requireBuild) return undefined;
   const { file, allowUnbuilt = NONE_ALLOWED } = requirement;
   const describe = describer(texts, requirement);
   const isAllowed = allowedBy(allowUnbuilt);
@@ -46,7 +46,8 @@ export function complaintAbout(
   if (failing.length === 0) return undefined;
 
   const count = failing.length === 1 ? '1 kustomization was' : `${failing.length} kustomizations were`;
-  const failure = `--require-build is set, but ${count} not built: ${listed(failing.map(({ directory }) => directory))}`;
+  const need = requirement.requireBuild ? '--require-build is set' : 'the change may affect a StatefulSet or a PVC';
+  const failure = `${need}, but ${count} not built: ${listed(failing.map(({ directory }) => directory))}`;
   const allowable = failing.filter(
     ({ cause, directory }) => !OF_THE_MACHINE.includes(cause) && !mustBeRepaired.has(directory),
   );

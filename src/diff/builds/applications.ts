@@ -5,7 +5,7 @@ import type { LoadedObject } from '../../check/engine/input/load';
 import { rendersManifests } from '../../check/engine/input/unrendered-objects';
 import type { Application, Use } from '../../check/engine/kustomize/applied-folders';
 import { Appliers } from '../../check/engine/kustomize/appliers';
-import type { Kustomization } from '../../check/engine/kustomize/kustomization';
+import { type Kustomization, isComponent } from '../../check/engine/kustomize/kustomization';
 import { titleOf } from '../../check/engine/kustomize/neighbourhood';
 import { namespaceOf } from '../../model/objects/object-set';
 import { type Json, isSame } from '../../model/values/json';
@@ -38,8 +38,8 @@ export interface Repointed {
 }
 
 /** The folders of several clusters often have objects with the same name, so the one in the same file comes first. */
-export function pairOwners(before: Side, after: Side): OwnerPair[] {
-  const unpaired = Map.groupBy(ownersIn(after), ({ object }) => titleOf(object));
+export function pairOwners(before: Side, after: Side, newOwners = ownersIn(after)): OwnerPair[] {
+  const unpaired = Map.groupBy(newOwners, ({ object }) => titleOf(object));
   const successors = new Map<Owner, Owner>();
   const old = ownersIn(before);
   const criteria: Array<(a: Owner, b: Owner) => boolean> = [
@@ -90,14 +90,15 @@ export function foldersWithOtherApplications(before: Side, after: Side): Set<str
 }
 
 function topsOf(application: Applying | undefined, { keyOf }: Side): Map<string, Kustomization> {
-  return new Map([...(application?.groups ?? [])].flatMap(({ top }) => (top ? [[keyOf(top.folder), top]] : [])));
+  const tops = [...(application?.groups ?? [])].flatMap(({ top }) => (top && !isComponent(top) ? top : []));
+  return new Map(tops.map((top) => [keyOf(top.folder), top]));
 }
 
 function onlyIn<T>(some: ReadonlyMap<string, T>, others: ReadonlyMap<string, T>): T[] {
   return [...some].flatMap(([key, value]) => (others.has(key) ? [] : [value]));
 }
 
-function ownersIn({ groups, folders, keyOf }: Side): Owner[] {
+export function ownersIn({ groups, folders, keyOf }: Side): Owner[] {
   const isOwner = ({ object }: LoadedObject): boolean => rendersManifests(object);
   if (!groups.some(({ objects }) => objects.some(isOwner))) return [];
   const appliers = new Appliers(groups, folders);

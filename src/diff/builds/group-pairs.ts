@@ -1,11 +1,12 @@
 // Decides which old objects each build is compared with.
-import { pairOwners, repointedIn, type OwnerPair } from './applications';
+import { applicationPairsOf, pairOwners, repointedIn, type OwnerPair } from './applications';
 import type { Side } from './side';
 import type { Group } from '../../check/engine/input/groups';
 import type { LoadedObject } from '../../check/engine/input/load';
 import { folderOf } from '../../check/engine/kustomize/file-tree';
 import type { Kustomization } from '../../check/engine/kustomize/kustomization';
 import { titleOf } from '../../check/engine/kustomize/neighbourhood';
+import { deletesWithItself, prunes } from '../../model/objects/cascading-deletion';
 import { namespaceOf } from '../../model/objects/object-set';
 import { append, uniqueBy } from '../../model/values/collections';
 import { type Json, isSame } from '../../model/values/json';
@@ -55,7 +56,7 @@ export function pairGroups(before: Side, after: Side, owners = pairOwners(before
     };
   });
   const pairs = followApplications(byFolder, before, after, owners);
-  if (pairs.length > 1) followMoves(pairs);
+  if (pairs.length > 1) followMoves(pairs, unprunedIn(owners));
   return pairs.filter((pair) => pair.old.length + pair.next.length > 0);
 }
 
@@ -103,7 +104,24 @@ function basesOf({ groups, folders, keyOf }: Side): string[] {
   return [...folders].filter((folder) => !tops.has(folder)).map(keyOf);
 }
 
-function followMoves(pairs: readonly GroupPair[]): void {
+/** The old objects that are applied, and that none of their applications deletes if they leave their build. */
+function unprunedIn(owners: readonly OwnerPair[]): Set<Json> {
+  const [applied, pruned] = [new Set<Json>(), new Set<Json>()];
+  for (const [old, next] of owners.flatMap(applicationPairsOf)) {
+    const staying = new Set(next?.objects.map(({ object }) => titleOf(object)));
+    const isPruned = (object: Json): boolean =>
+      next === undefined
+        ? deletesWithItself(old.manifest, object)
+        : !staying.has(titleOf(object)) && [old, next].some(({ manifest }) => prunes(manifest, object));
+    for (const { object } of old.objects) {
+      applied.add(object);
+      if (isPruned(object)) pruned.add(object);
+    }
+  }
+  return applied.difference(pruned);
+}
+
+function followMoves(pairs: readonly GroupPair[], unpruned: ReadonlySet<Json>): void {
   const lost = new Map<string, Lost[]>();
   for (const from of pairs) {
     const objects = from.hasBecomeBase ? from.old : missingIn(from.next, from.old);
@@ -111,7 +129,9 @@ function followMoves(pairs: readonly GroupPair[]): void {
   }
   const added = pairs.filter((pair) => pair.old.length === 0 && !isLeftOver(pair));
   const found = pairs.map((pair) => [pair, predecessorsOf(missingIn(pair.old, pair.next), lost)] as const);
-  const moves = new Map(found.map(([pair, arrivals]) => [pair, arrivals.filter((each) => !isDropped(each, pair))]));
+  const isMove = (move: Move, to: GroupPair): boolean =>
+    !isDropped(move, to) || (unpruned.has(move.loaded.object) && !isLeftOver(to));
+  const moves = new Map(found.map(([pair, arrivals]) => [pair, arrivals.filter((each) => isMove(each, pair))]));
   const moved = new Set([...moves.values()].flat().map(({ loaded }) => loaded));
   for (const { old, next } of pairs.filter(({ hasBecomeBase }) => hasBecomeBase)) {
     const gone = new Set(missingIn(next, old));

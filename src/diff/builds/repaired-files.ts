@@ -17,14 +17,14 @@ const MISTAKES = new Set(['yaml-syntax', 'input-kind']);
 const TYPE_KEY = /^[ \t{-]*("?)(apiVersion|kind)\1\s*:/m;
 const KINDS = new Map(Object.keys(COMPARED_GROUPS).map((kind) => [kind.toLowerCase(), kind]));
 
-/** The new name of each repaired file, by its old name. */
-export type RepairedFiles = ReadonlyMap<string, string>;
+/** The new name of each repaired file, by its old name. It is undefined if the file is deleted. */
+export type RepairedFiles = ReadonlyMap<string, string | undefined>;
 
 interface ReadSide extends Pick<Side, 'keyOf'> {
   readonly texts: Texts;
 }
 
-/** Finds the old files with an invalid document or object, whose new versions have none. */
+/** Finds the old files with an invalid document or object, which are deleted or whose new versions have none. */
 export function repairedFilesOf(before: ReadSide, after: ReadSide): RepairedFiles {
   const invalid = invalidFilesIn(before.texts);
   if (invalid.size === 0) return new Map();
@@ -47,11 +47,10 @@ export function repairedFilesOf(before: ReadSide, after: ReadSide): RepairedFile
     (old) => invalid.has(old.file) && old.file !== '-' && TYPE_KEY.test(old.text),
   );
   return new Map(
-    manifests.flatMap(({ file }): Array<[string, string]> => {
+    manifests.flatMap(({ file }): Array<[string, string | undefined]> => {
       const successor = successorOf(file);
-      return successor !== undefined && withObjects.has(successor) && !stillInvalid.has(successor)
-        ? [[file, successor]]
-        : [];
+      const isRepaired = successor === undefined || (withObjects.has(successor) && !stillInvalid.has(successor));
+      return isRepaired ? [[file, successor]] : [];
     }),
   );
 }
@@ -87,9 +86,10 @@ export function withRepairedObjects(
 }
 
 export function notesOnRepairs(files: RepairedFiles): string[] {
-  if (files.size === 0) return [];
+  const repaired = [...files.values()].filter((file) => file !== undefined);
+  if (repaired.length === 0) return [];
   return [
-    `the repaired objects in ${listed([...files.values()], 3)} were not compared, because their old version is invalid; ` +
+    `the repaired objects in ${listed(repaired, 3)} were not compared, because their old version is invalid; ` +
       'the cluster may run an earlier version, so compare with the last valid revision or with the objects in the cluster',
   ];
 }

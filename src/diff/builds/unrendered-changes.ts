@@ -28,8 +28,10 @@ export interface FileToReview extends UnrenderedChange {
   readonly risk: string;
 }
 
-export function repairOf(file: string): UnrenderedChange {
-  return { kind: 'Repaired file', name: file, file, change: 'changed' };
+/** @param next undefined if the invalid file is deleted */
+export function repairOf(old: string, next?: string): UnrenderedChange {
+  const file = next ?? old;
+  return { kind: 'Repaired file', name: file, file, change: next === undefined ? 'removed' : 'changed' };
 }
 
 /** Lists each file once, with the first reason why it was not compared. */

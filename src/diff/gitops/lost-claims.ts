@@ -9,7 +9,8 @@ import type { Results } from '../results/results';
 /** How to make each kind leave its objects in the cluster when it is deleted. */
 const HOW_TO_ORPHAN: Readonly<Record<string, string>> = {
   Application: 'remove its finalizer resources-finalizer.argocd.argoproj.io',
-  ApplicationSet: 'set syncPolicy.preserveResourcesOnDeletion: true',
+  ApplicationSet:
+    'set syncPolicy.preserveResourcesOnDeletion: true and remove any resources finalizer from its template',
   Kustomization: 'set prune: false without a deletionPolicy',
 };
 
@@ -21,7 +22,8 @@ export function reportLostClaims(object: Json, { claimsOfAppliers }: Renderings,
   const losses = claimsOfAppliers.get(object) ?? [];
   for (const loss of losses.filter(({ cause }) => cause !== 'unknown')) {
     const what = loss.cause === 'removed' ? 'applied' : `applied by ${loss.application}`;
-    const verdict = hazard('diff-claim-removed', messageOf(object.kind, loss));
+    const ruleId = loss.cause === 'left behind' ? 'diff-namespace' : 'diff-claim-removed';
+    const verdict = hazard(ruleId, messageOf(object.kind, loss));
     results.add(object, { ...ofWholeObject(verdict), identity: { what, values: loss.claims } });
   }
   const uncertain = new Set(losses.flatMap(({ cause, claims }) => (cause === 'unknown' ? claims : [])));
@@ -40,6 +42,10 @@ function messageOf(kind: string, { cause, application, claims }: LostClaims): st
   if (cause === 'removed') {
     const what = `the ${kind} is removed or renamed: once it is pruned, it deletes what it has applied`;
     return `${what}, and with that ${loss}; ${first(HOW_TO_ORPHAN[kind])}`;
+  }
+  if (cause === 'left behind') {
+    const what = `what ${application} has applied goes to another namespace, and starts with empty volumes there`;
+    return `${what}, because ${titleOfClaims(claims)} cannot follow; keep the old namespace, or copy the data first`;
   }
   if (cause === 'not generated') {
     const what = `the ApplicationSet no longer generates the Application ${application}, so Argo CD deletes what that has applied`;

@@ -15,10 +15,10 @@ export interface CopyFacts {
   readonly isAdded: boolean;
 }
 
-/** PVCs that stay in the files, but that Flux or Argo CD deletes. */
+/** PVCs that stay in the files, but that Flux or Argo CD deletes, or leaves in another namespace than their pods. */
 export interface LostClaims {
   /** What happens to the application that has applied them. With `unknown`, the input does not show whether they are lost. */
-  readonly cause: 'removed' | 'not generated' | 'pruned' | 'unknown';
+  readonly cause: 'removed' | 'not generated' | 'pruned' | 'left behind' | 'unknown';
   readonly application: string;
   readonly claims: readonly string[];
 }

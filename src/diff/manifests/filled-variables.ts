@@ -1,3 +1,4 @@
+import { claimsWithVariableNames, variableClaimNamesOf } from './claim-names';
 import { type VariableNumber, variableNumbersOf, variablesIn } from './numbers';
 import { paired } from './pairs';
 import { type FieldPath, type Json, isSame, textsIn } from '../../model/values/json';
@@ -26,8 +27,9 @@ export class FilledVariables {
   constructor(before: readonly Json[] = [], after: readonly Json[] = []) {
     if (![...before, ...after].some(mayHaveVariable)) return;
     const { pairs, others } = paired(before, after);
-    for (const { old, next = old } of [...pairs, ...others]) {
-      const numbers = old !== undefined && KINDS.has(next.kind) ? variableNumbersOf(old, next) : [];
+    for (const { old, next = old } of [...pairs, ...others, ...claimsWithVariableNames(pairs)]) {
+      const isCompared = old !== undefined && KINDS.has(next.kind);
+      const numbers = isCompared ? [...variableNumbersOf(old, next), ...variableClaimNamesOf(old, next)] : [];
       if (numbers.length === 0) continue;
       this.fill(
         old,
@@ -75,7 +77,7 @@ export function areNotSet(numbers: readonly VariableNumber[]): string {
 }
 
 function mayHaveVariable(object: Json): boolean {
-  return KINDS.has(object?.kind) && textsIn(object.spec).some((value) => value.includes('$'));
+  return KINDS.has(object?.kind) && textsIn([object.metadata?.name, object.spec]).some((value) => value.includes('$'));
 }
 
 /** A copy in which a field has another value, or is left out. */

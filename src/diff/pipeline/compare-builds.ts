@@ -8,7 +8,7 @@ import { shellPath } from '../../model/identity/shell-word';
 import { identityOf } from '../../model/objects/object-set';
 import { Secrets } from '../../model/secrets';
 import type { Json } from '../../model/values/json';
-import { pairOwners, type OwnerPair } from '../builds/applications';
+import { ownersIn, pairOwners } from '../builds/applications';
 import { claimsLostWithAppliers } from '../builds/applied-claims';
 import { isSkipped, withBorrowedObjects } from '../builds/borrowed';
 import { type GroupPair, pairGroups } from '../builds/group-pairs';
@@ -23,22 +23,25 @@ import type { ComparedTexts } from '../reports/compared-texts';
 
 export interface BuildOptions extends TextOptions {
   readonly repairedFiles?: RepairedFiles;
+  readonly removedFiles?: () => readonly string[];
 }
 
 /** Compares each build, and the loose files, with the old version. */
 export function compareBuilds(
   before: Side,
   after: Side,
-  { repairedFiles = new Map(), ...options }: BuildOptions,
+  { repairedFiles = new Map(), removedFiles = () => [], ...options }: BuildOptions,
   included: readonly IncludedPair[] = [],
 ): ComparedTexts {
   const pathOf = pathsIn(before, after);
-  const owners = pairOwners(before, after);
+  const newOwners = ownersIn(after);
+  const owners = pairOwners(before, after, newOwners);
   const { pairs, repaired } = withRepairedObjects(pairGroups(before, after, owners), repairedFiles, pathOf);
   const uncompared = repaired.map(({ object }) => object);
+  const claimsOfAppliers = claimsLostWithAppliers(owners, pairs, newOwners, removedFiles);
   const compared = comparePairs(
-    { before, after, pairs, owners, included, pathOf },
-    { ...options, repaired: new Set(uncompared) },
+    { before, after, pairs, included, pathOf },
+    { ...options, claimsOfAppliers, repaired: new Set(uncompared) },
   );
   return withMoreWorkloads(compared, uncompared, -1);
 }
@@ -47,7 +50,6 @@ interface PairedSides {
   readonly before: Side;
   readonly after: Side;
   readonly pairs: readonly GroupPair[];
-  readonly owners: readonly OwnerPair[];
   readonly included: readonly IncludedPair[];
   readonly pathOf: (loaded: LoadedObject) => string;
 }
@@ -59,7 +61,7 @@ function pathsIn(before: Side, after: Side): PairedSides['pathOf'] {
 }
 
 function comparePairs(sides: PairedSides, options: TextOptions): ComparedTexts {
-  const { before, after, pairs, owners, included, pathOf } = sides;
+  const { before, after, pairs, included, pathOf } = sides;
   const [only] = pairs;
   const flux = new FluxForce(
     after.groups.flatMap((group) => group.objects),
@@ -73,12 +75,10 @@ function comparePairs(sides: PairedSides, options: TextOptions): ComparedTexts {
     ...appliedAmong(before.groups, oldAppliers),
     ...appliedAmong(after.groups, appliers),
   ]);
-  const claimsOfAppliers = claimsLostWithAppliers(owners, pairs);
   const howApplied = (group: Group) => ({
     forcedAt: flux.in(group),
     applierAt: appliers.in(group),
     appliedObjects,
-    claimsOfAppliers,
     unlistedFiles,
   });
   const comparePair = ({ group, old, next }: GroupPair, shared: TextOptions): ComparedTexts =>
@@ -94,7 +94,7 @@ function comparePairs(sides: PairedSides, options: TextOptions): ComparedTexts {
     secrets: new Secrets(objects, options.shippedScripts),
     acceptances: new AcceptanceLog(options.settings?.acceptedHazards),
   };
-  const losingClaims = pairs.filter(isSkipped).flatMap((pair) => withOnly(pair, claimsOfAppliers));
+  const losingClaims = pairs.filter(isSkipped).flatMap((pair) => withOnly(pair, options.claimsOfAppliers!));
   const builds = [...withBorrowedObjects(pairs.filter((pair) => !isSkipped(pair))), ...losingClaims].map((pair) => ({
     build: pair.group.top?.folder,
     compared: comparePair(pair, common),

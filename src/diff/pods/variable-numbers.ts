@@ -41,7 +41,7 @@ function isAffected(next: Json, renderings: Renderings, results: Results): boole
 function entryOf(object: Json, { path, from, to }: VariableNumber): ReviewEntry {
   const restart = path[1] === 'template' ? ', and whether the pods restart' : '';
   const risk =
-    `diff does not know the value of a variable, so it cannot tell whether this number changes${restart}; ` +
+    `diff does not know the value of a variable, so it cannot tell whether this ${/name$/i.test(String(path.at(-1))) ? 'name' : 'number'} changes${restart}; ` +
     'to judge that, fill in the variables on both sides and compare again';
   const field = { ...fieldAt({ object, path }), object: undefined };
   return {

@@ -30,8 +30,10 @@ const FUNCTIONS = new Map<string, (value: string, ...args: string[]) => string>(
 ]);
 
 export function applicationsOf(set: Json, findDirectories: FindDirectories): GeneratedApplication[] {
-  const { generators, template, syncPolicy } = map(set.spec);
-  const finalizers = syncPolicy?.preserveResourcesOnDeletion === true ? [] : [RESOURCES_FINALIZER];
+  const { generators, syncPolicy } = map(set.spec);
+  const isPatched = patchesDeletion(set);
+  const template = merged(set.spec?.template, isPatched && { spec: { syncPolicy: { automated: { prune: true } } } });
+  const finalizers = syncPolicy?.preserveResourcesOnDeletion === true && !isPatched ? [] : [RESOURCES_FINALIZER];
   return (list(generators).length > 0 ? list(generators) : [{}]).map(map).flatMap((generator) => {
     const ownTemplate = Object.values<Json>(generator).find((each) => isMap(each?.template))?.template;
     return yieldsOf(generator, findDirectories).map(({ parameters, unreadGenerators }) => {
@@ -45,6 +47,19 @@ export function applicationsOf(set: Json, findDirectories: FindDirectories): Gen
       return { application, unreadGenerators };
     });
   });
+}
+
+/** Whether the `templatePatch` may make the Applications delete objects. It is a Go template, and is not evaluated. */
+export function patchesDeletion({ spec }: Json): boolean {
+  return /prune|finalizers/.test(text(spec?.templatePatch) ?? '');
+}
+
+/** The patterns of all files generators, with `*` for each placeholder. */
+export function filePatternsOf(spec: Json): string[] {
+  return list(spec?.generators).flatMap((generator) => [
+    ...list(generator?.git?.files).flatMap((each) => text(each?.path)?.replace(PLACEHOLDER, '*') || []),
+    ...filePatternsOf(generator?.matrix ?? generator?.merge),
+  ]);
 }
 
 function yieldsOf(generator: Json, findDirectories: FindDirectories): Yield[] {

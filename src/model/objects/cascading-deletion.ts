@@ -34,6 +34,11 @@ export function prunes({ kind, spec }: Json, applied: Json): boolean {
   return prune === true && enabled !== false && !ARGO_CD_SPARES.test(String(options));
 }
 
+/** Whether an Application has an option such as `Delete=false` for all its objects, which only Argo CD 3.4 and later honours. */
+export function mayKeepAll({ spec }: Json, option: 'Prune' | 'Delete'): boolean {
+  return (option === 'Prune' ? ARGO_CD_SPARES : ARGO_CD_KEEPS).test(list(spec?.syncPolicy?.syncOptions).join());
+}
+
 function fluxDeletes(spec: Json, applied: Json): boolean {
   const { prune, deletionPolicy } = spec;
   const cascades = (deletionPolicy ?? 'MirrorPrune') === 'MirrorPrune' ? prune === true : deletionPolicy !== 'Orphan';

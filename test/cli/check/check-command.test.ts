@@ -109,10 +109,13 @@ describe('the check command', () => {
     ['check --bogus', "error: unknown option '--bogus'\n"],
     [
       'check --explain pdb-hp',
-      'error: there is no rule pdb-hp, for example pdb-hpa; cdk8s-stateful rules lists all of them\n',
+      'error: there is no rule pdb-hp; write an id that cdk8s-stateful rules lists, for example pdb-hpa\n',
     ],
-    ['check --explain kind', 'error: there is no rule kind, for example stateful-set-kind'],
-    ['check --explain gone', 'error: there is no rule gone; cdk8s-stateful rules lists all of them\n'],
+    [
+      'check --explain kind',
+      'error: there is no rule kind; write an id that cdk8s-stateful rules lists, for example stateful-set-kind',
+    ],
+    ['check --explain gone', 'error: there is no rule gone; write an id that cdk8s-stateful rules lists\n'],
   ])('exits with 2 for `%s`, and prints nothing to stdout', async (line, message) => {
     expect(await ran(line)).toMatchObject({ status: 2, out: '', err: expect.stringContaining(message) });
   });
@@ -368,7 +371,7 @@ describe('running check', () => {
     ],
     [
       { disable: ['pdb-presnt'] },
-      '--disable pdb-presnt: there is no such rule, for example pdb-present; cdk8s-stateful rules lists all of them',
+      '--disable pdb-presnt: there is no such rule; write an id that cdk8s-stateful rules lists, for example pdb-present',
     ],
     [{ config: 'gone' }, '--config gone: there is no such file or directory'],
     [{ config: '.' }, '--config .: expected a file, got a directory'],
@@ -415,7 +418,7 @@ describe('running check', () => {
 
   test('suggests the closest rule when it is asked to explain one that does not exist', () => {
     expect(() => explain('mount-volume-exist', undefined, out)).toThrow(
-      'there is no rule mount-volume-exist, for example mount-volume-exists; cdk8s-stateful rules lists all of them',
+      'there is no rule mount-volume-exist; write an id that cdk8s-stateful rules lists, for example mount-volume-exists',
     );
   });
 });

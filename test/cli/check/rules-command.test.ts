@@ -155,7 +155,9 @@ describe('custom rules', () => {
     );
     expect(await ran('check --explain acme/team')).toMatchObject({
       status: 2,
-      err: expect.stringContaining('there is no rule acme/team, for example acme/team-label'),
+      err: expect.stringContaining(
+        'there is no rule acme/team; write an id that cdk8s-stateful rules lists, for example acme/team-label',
+      ),
     });
   });
 

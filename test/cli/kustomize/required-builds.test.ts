@@ -109,9 +109,11 @@ describe('diff without --require-build, on a machine without Kustomize,', () => 
     ['a StatefulSet', 2, manifest(), ''],
     ['a PVC', 2, CLAIM, ''],
     ['neither', 0, NOTE, ''],
-    ['a StatefulSet, and needs Helm', 0, manifest(), HELM],
-    ['a StatefulSet, and needs a remote base', 0, manifest(), REMOTE],
-    ['a StatefulSet, and needs a plugin', 0, manifest(), PLUGIN],
+    ['a StatefulSet, and needs Helm', 2, manifest(), HELM],
+    ['a StatefulSet, and needs a remote base', 2, manifest(), REMOTE],
+    ['a StatefulSet, and needs a plugin', 2, manifest(), PLUGIN],
+    ['a PVC, and needs Helm', 2, CLAIM, HELM],
+    ['neither, and needs Helm', 0, NOTE, HELM],
   ])('exits for a changed overlay that has %s with %d', async (_, code, ofBase, extra) => {
     writeOverlays(ofBase, extra);
     expect((await diff({ build: true })).code).toBe(code);
@@ -126,6 +128,16 @@ describe('diff without --require-build, on a machine without Kustomize,', () => 
   ])('agrees with check, which exits for an overlay that has %s with %d', async (_, code, ofBase, args) => {
     writeOverlays(ofBase);
     expect((await check({ build: true, paths: ['new'], ...args })).code).toBe(code);
+  });
+
+  test.each([HELM, REMOTE, PLUGIN])('prints a setting that lets an overlay with %j pass', async (extra) => {
+    writeOverlays(manifest(), extra);
+    await diff({ build: true });
+    const [failure, , line] = complaint();
+    expect(failure).toBe('the change may affect a StatefulSet or a PVC, but 1 kustomization was not built: new/prod');
+    expect((await diff({ build: true, paths: ['new', 'new'] })).code).toBe(0);
+    write({ [SETTINGS]: line.trim() });
+    expect((await diff({ build: true })).code).toBe(0);
   });
 
   test('names the overlay and both ways out', async () => {

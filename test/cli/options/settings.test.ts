@@ -144,7 +144,7 @@ describe('check with a baseline file', () => {
     await check({ recordRule: ['pdb-present'] });
     expect(recorded().map(({ rule }) => rule)).toEqual([RULE, 'pdb-present']);
     await expect(check({ recordRule: ['pdb-presnt'] })).rejects.toThrow(
-      '--record-rule pdb-presnt: there is no such rule, for example pdb-present',
+      '--record-rule pdb-presnt: there is no such rule; write an id that cdk8s-stateful rules lists, for example pdb-present',
     );
   });
 

@@ -2,6 +2,7 @@ import { DEFAULT_SETTINGS } from '../../../src/check/engine';
 import { compareBuilds, needsManualSteps } from '../../../src/diff/pipeline';
 import type { Files } from '../../check/kustomize/sources';
 import { builtSide } from '../built-side';
+import { rendering } from '../short-set';
 
 const yaml = (...objects: object[]): string => objects.map((object) => JSON.stringify(object)).join('\n---\n');
 const claim = (annotations: object = {}, namespace: string | null = 'prod'): string =>
@@ -93,7 +94,7 @@ describe('a folder with a PVC that is renamed under an ApplicationSet', () => {
     [STOP, {}, syncOptions('Prune=false')],
     ['passes', {}, syncOptions('Delete=false')],
     ['passes', { preserveResourcesOnDeletion: true }, {}],
-    ['passes', { applicationsSync: 'create-update' }, {}],
+    ['review', { applicationsSync: 'create-update' }, {}],
   ])('gives "%s" with the policy %j and the annotations %j', (expected, syncPolicy, annotations) => {
     const set = applicationSet(APPS, '{{path.basename}}', '{{path}}', { syncPolicy });
     expect(afterRename(set, claim(annotations))).toBe(expected);
@@ -246,5 +247,94 @@ describe('an Application or a Flux Kustomization that stays', () => {
     });
     expect(verdictOf(clusters('data'), clusters('data/shop'))).toBe('passes');
     expect(verdictOf(clusters('data'), clusters('apps/web'))).toBe(STOP);
+  });
+});
+
+describe('what only the controller or the version of Argo CD decides', () => {
+  const generating = (syncPolicy: object, more: object = {}) =>
+    applicationSet(APPS, '', '', {
+      template: { metadata: { name: '{{path.basename}}' }, spec: { source: { path: '{{path}}' }, syncPolicy } },
+      ...more,
+    });
+  const PRESERVING = { syncPolicy: { preserveResourcesOnDeletion: true } };
+  const FINALIZERS = { finalizers: ['resources-finalizer.argocd.argoproj.io'] };
+
+  test.each<[string, string, object, string]>([
+    [
+      'review',
+      'a patch that prunes',
+      generating({}, { templatePatch: 'spec: {syncPolicy: {automated: {prune: true}}}' }),
+      'apps/web',
+    ],
+    ['passes', 'a patch of labels', generating({}, { templatePatch: 'metadata: {labels: {a: b}}' }), 'apps/web'],
+    [
+      'review',
+      'a patch with a finalizer',
+      generating({}, { ...PRESERVING, templatePatch: yaml({ metadata: FINALIZERS }) }),
+      'apps/store',
+    ],
+    ['review', 'Delete=false for all objects', generating({ syncOptions: ['Delete=false'] }), 'apps/store'],
+    ['review', 'Prune=false for all objects', generating({ ...PRUNING, syncOptions: ['Prune=false'] }), 'apps/web'],
+    [STOP, 'only Delete=false for all objects', generating({ ...PRUNING, syncOptions: ['Delete=false'] }), 'apps/web'],
+  ])('gives "%s" for %s, if the PVC moves', (expected, _, set, folder) => {
+    const shop =
+      folder === 'apps/web' ? { 'apps/shop/a.yaml': WEB['apps/web/web.yaml'].replace('"web"', '"a"') } : undefined;
+    expect(verdictOf({ ...repository([set]), ...shop }, { ...repository([set], folder), ...shop })).toBe(expected);
+  });
+
+  test.each([
+    ['review', ['Delete=false']],
+    [STOP, ['Prune=false']],
+  ])('gives "%s" if an Application with the sync options %j is removed', (expected, options) => {
+    const removed = {
+      ...application('apps', 'apps/shop', { syncPolicy: { syncOptions: options } }),
+      metadata: { name: 'apps', ...FINALIZERS },
+    };
+    const web = application('web', 'apps/web');
+    expect(verdictOf(repository([removed, web]), repository([web]))).toBe(expected);
+  });
+});
+
+describe('a StatefulSet with a volume claim template', () => {
+  const MOVED = 'diff-namespace apps';
+  const database = (namespace?: string): string => yaml(rendering({ metadata: { namespace } })[0]);
+  const to = (namespace: string, name = 'apps', path = 'apps/shop') =>
+    application(name, path, { destination: { namespace }, syncPolicy: {} });
+  const into = (targetNamespace?: string) => flux('apps', './apps/shop', { targetNamespace });
+
+  test.each<[string, string, object[], object[], string?]>([
+    ['another destination', MOVED, [to('a')], [to('b')]],
+    ['another targetNamespace', MOVED, [into('a')], [into('b')]],
+    ['a targetNamespace that overrides its own', MOVED, [into()], [into('b')], 'prod'],
+    ['a renamed Application with another destination', MOVED, [to('a')], [to('b', 'shop')]],
+    ['another destination in only one of two clusters', MOVED, [to('a'), to('a', 'far')], [to('b'), to('a', 'far')]],
+    ['a destination that its own namespace overrides', 'passes', [to('a')], [to('b')], 'prod'],
+    ['its own namespace as the targetNamespace', 'passes', [into()], [into('prod')], 'prod'],
+    ['a second Application for another namespace', 'passes', [to('a')], [to('a'), to('b', 'copy')]],
+    ['a renamed Application with the same destination', 'review', [to('a')], [to('a', 'shop')]],
+  ])('that gets %s gives "%s"', (_, expected, old, next, ...[namespace]) => {
+    const [before, after] = [old, next].map((appliers) => repository(appliers, 'apps/shop', database(namespace)));
+    expect(verdictOf(before, after)).toBe(expected);
+  });
+
+  test.each([
+    [MOVED, 'b'],
+    ['passes', 'a'],
+  ])('gives "%s" if it moves from the namespace a to an Application for %s, without pruning', (expected, namespace) => {
+    const appliers = [to('a', 'apps', 'apps/web'), to(namespace, 'data', 'data')];
+    const other = { 'data/a.yaml': WEB['apps/web/web.yaml'].replace('"web"', '"a"') };
+    const [before, after] = ['apps/web', 'data'].map((folder) => ({
+      ...repository(appliers, folder, database()),
+      ...other,
+    }));
+    expect(verdictOf(before, after)).toBe(expected);
+  });
+
+  test('is a hazard if its folder is renamed, and an ApplicationSet names the namespace after that', () => {
+    const spec = { source: { path: '{{path}}' }, destination: { namespace: '{{path.basename}}' } };
+    const set = applicationSet(APPS, '', '', { template: { metadata: { name: '{{path.basename}}' }, spec } });
+    expect(verdictOf(repository([set], 'apps/shop', database()), repository([set], 'apps/store', database()))).toBe(
+      MOVED,
+    );
   });
 });

@@ -51,7 +51,7 @@ export class AppliedFolders {
   readonly applications: Application[] = [];
   private readonly folders = new Map<string, Use[]>();
   private readonly guesses = new Map<string, Use[]>();
-  private readonly components = new Set<string>();
+  private readonly components = new Map<string, Use[]>();
   private readonly roots = new Map<string, boolean>();
   private known?: ReadonlySet<string>;
 
@@ -86,9 +86,9 @@ export class AppliedFolders {
     return this.folders.get(normal(directory)) ?? [];
   }
 
-  /** The uses by ApplicationSets whose generators may or may not yield the directory. */
+  /** The uses by ApplicationSets whose generators may or may not yield the directory, and its uses as a component. */
   guessesOf(directory: string): readonly Use[] {
-    return this.guesses.get(normal(directory)) ?? [];
+    return [this.guesses, this.components].flatMap((uses) => uses.get(normal(directory)) ?? []);
   }
 
   addsComponent(directory: string): boolean {
@@ -102,7 +102,8 @@ export class AppliedFolders {
   private addPath(applied: AppliedPath, application: Application, file: string): void {
     for (const folder of this.foldersAt(applied.path, file)) append(this.folders, folder, { ...applied, application });
     for (const component of applied.components.flatMap((each) => text(each) ?? [])) {
-      for (const folder of this.foldersAt(`${applied.path}/${component}`, file)) this.components.add(folder);
+      const folders = this.foldersAt(`${applied.path}/${component}`, file);
+      for (const folder of folders) append(this.components, folder, { ...applied, application });
     }
   }
 

@@ -1,7 +1,6 @@
 // The setting `allowUnbuilt`, which names the kustomizations that do not fail `--require-build`.
 import picomatch from 'picomatch';
 import { type FieldPath, type Json, isMap } from '../../../model/values/json';
-import { nearest } from '../../../text/nearest';
 import type { Cause } from '../kustomize/not-built';
 
 /** The causes that the setting can allow, by the names that users write. */
@@ -39,7 +38,7 @@ export function readAllowUnbuilt(setting: Json, complain: Complain): AllowUnbuil
     return undefined;
   }
   for (const key of Object.keys(setting).filter((each) => !FIELDS.includes(each))) {
-    complain([key], `there is no field ${JSON.stringify(key)}${nearest(key, FIELDS)}`, 'write reasons or paths');
+    complain([key], `there is no field ${JSON.stringify(key)}`, 'write reasons or paths');
   }
   const [reasons, paths] = FIELDS.map((field) => {
     const items = setting[field] ?? [];
