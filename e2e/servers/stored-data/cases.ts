@@ -197,15 +197,18 @@ async function keepsLastCleanBackup({ released, server }: Stage): Promise<void> 
   deepStrictEqual(ofRelease, [clean]);
 }
 
-/** Once the dump waits for its lock, this empties the table of the words. The next dump then lacks them. */
-const MIGRATION = `BEGIN; TRUNCATE other; INSERT INTO other VALUES (1);
-DO 'BEGIN WHILE NOT EXISTS (SELECT FROM pg_locks WHERE NOT granted) LOOP PERFORM pg_sleep(0.1); END LOOP; END';
-DELETE FROM words; COMMIT;`;
+/** The last table takes a while to dump. */
+const TABLES = `CREATE SCHEMA before; CREATE TABLE before.other AS SELECT 1 AS n;
+CREATE TABLE zeros AS SELECT md5(n::text) FROM generate_series(1, 500000) n`;
+/** A schema that is renamed during the dump makes the Job dump again, and the next dump lacks the words. */
+const MIGRATION = `DO 'BEGIN WHILE NOT EXISTS (SELECT FROM pg_stat_activity WHERE starts_with(query, ''COPY public.zeros''))
+LOOP PERFORM pg_sleep(0.02), pg_stat_clear_snapshot(); END LOOP; END';
+ALTER SCHEMA before RENAME TO after; DELETE FROM words`;
 
 async function restoresEarlierDump({ released, server }: Stage): Promise<void> {
   await server.start(released, { backup: ON_CLAIM });
   await server.write('saved');
-  await server.shell(`${PSQL} -c 'CREATE TABLE other AS SELECT 1 AS n'`);
+  await server.shell(`${PSQL} -c "${TABLES}"`);
   await Promise.all([server.shell(`${PSQL} -c "${MIGRATION}"`), server.backUp()]);
   const dump = server.filesOn(CLAIM).find((name) => name.endsWith('.dump-1'));
   ok(dump, 'the release has kept no earlier dump');
