@@ -68,7 +68,10 @@ function groupsOf(nodes: readonly Node[]): readonly NodeGroup[] {
 
 async function startPlane(version: ClusterVersion, plans: readonly NodePlan[]): Promise<ControlPlane> {
   const nodes = plans.map(({ name }) => name);
-  const plane = await ControlPlane.start({ version, nodes, users: [PROXY, PROVISIONER_USER], forNodes: true });
+  // From 1.35 on, every pod gets the zone label of its node. In 1.34 that needs a feature gate, and 1.28 cannot do it.
+  const serverFlags = version === '1.34' ? ['--feature-gates=PodTopologyLabelsAdmission=true'] : [];
+  const users = [PROXY, PROVISIONER_USER];
+  const plane = await ControlPlane.start({ version, nodes, serverFlags, users, forNodes: true });
   tell(`the control plane is ready: ${plane.gitVersion}`);
   return plane;
 }

@@ -12,6 +12,7 @@ export interface NodePlan {
   readonly group: string;
 }
 
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 /** The node label that holds the name of the node's group. */
 export const GROUP_LABEL = 'cdk8s-stateful.dev/group';
 /** The namespace annotation with which the PodNodeSelector admission plugin restricts pods to certain nodes. */

@@ -18,6 +18,12 @@ export interface ControlPlaneOptions {
    */
   readonly nodes?: readonly string[];
   /**
+   * Additional flags for kube-apiserver.
+   *
+   * @default - none
+   */
+  readonly serverFlags?: readonly string[];
+  /**
    * Additional flags for kube-controller-manager.
    *
    * @default - none
@@ -46,6 +52,7 @@ export class ControlPlane {
   public static async start({
     version,
     nodes = ['node-0'],
+    serverFlags = [],
     managerFlags = [],
     users = [],
     forNodes = false,
@@ -58,7 +65,7 @@ export class ControlPlane {
     try {
       const tokens = new Tokens([ADMIN, CONTROLLER_MANAGER, SCHEDULER, ...nodes.map(kubelet), ...users]);
       const etcd = await startEtcd(etcdProgram, folder, processes);
-      const server = await startApiServer(serverProgram, etcd, tokens, folder, processes, forNodes);
+      const server = await startApiServer(serverProgram, etcd, tokens, folder, processes, forNodes, serverFlags);
       const plane = new ControlPlane(version, run, server, tokens);
       plane.manager = await startControllers(
         managerProgram,

@@ -68,6 +68,7 @@ export async function startApiServer(
   folder: PrivateFolder,
   processes: Processes,
   forNodes: boolean,
+  flags: readonly string[],
 ): Promise<StartedServer> {
   const port = await freePort();
   const { privateKey, publicKey } = signingKey();
@@ -91,6 +92,7 @@ export async function startApiServer(
     '--kubelet-preferred-address-types=InternalIP',
     '--allow-privileged=true',
     '--profiling=false',
+    ...flags,
   ]);
   const url = `https://${forNodes ? API_SERVER : '127.0.0.1'}:${port}`;
   const ca = await until(server, 'the certificate of kube-apiserver', async () => {

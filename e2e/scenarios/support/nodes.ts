@@ -1,6 +1,6 @@
 import { join } from 'path';
 import { LostNode } from '../../harness/cluster/node/lost-node';
-import { GROUP_LABEL } from '../../harness/cluster/nodes';
+import { GROUP_LABEL, MOST_GROUPS, ZONE_LABEL, nodePlans } from '../../harness/cluster/nodes';
 import { ApiClient } from '../../harness/control-plane/api-client';
 import { isReady } from '../../harness/control-plane/pod-status';
 import { KubernetesObject } from '../../harness/control-plane/resource-paths';
@@ -45,6 +45,19 @@ export async function drain(context: Context, node: string): Promise<void> {
   );
 }
 
+/** Removes the zone label of a node until the scenario ends. */
+export async function removeZone(context: Context, node: string): Promise<void> {
+  context.atEnd(() => restoreZone(context.client, node));
+  await context.client.patch(`/api/v1/nodes/${node}`, { metadata: { labels: { [ZONE_LABEL]: null } } });
+}
+
+/** Gives a node of our cluster its zone label again, and returns the zone. */
+export async function restoreZone(client: ApiClient, node: string): Promise<string> {
+  const { zone } = nodePlans(MOST_GROUPS).find(({ name }) => name === node)!;
+  await client.patch(`/api/v1/nodes/${node}`, { metadata: { labels: { [ZONE_LABEL]: zone } } });
+  return zone;
+}
+
 export async function uncordon({ kubectl }: Context, node: string): Promise<void> {
   await kubectl.run(['uncordon', node]);
 }
@@ -66,9 +79,10 @@ export async function freeNodes(
   );
   for (const node of items as KubernetesObject[]) {
     const {
-      metadata: { name },
+      metadata: { name, labels },
       spec,
     } = node;
+    if (labels?.[ZONE_LABEL] === undefined) await restoreZone(client, name);
     const taints = (spec.taints ?? []).filter(({ key }: any) => key !== OUT_OF_SERVICE);
     if (!spec.unschedulable && taints.length === (spec.taints ?? []).length && isReady(node)) continue;
     tell(`${name} is not as it should be, after a run that was killed: it is brought back`);

@@ -11,7 +11,7 @@ import { ClusterVersion } from '../../build/programs';
 import { kubeconfig, kubelet } from '../../control-plane/access';
 import { ControlPlane } from '../../control-plane/control-plane';
 import { Processes, RunningProcess } from '../../process/processes';
-import { GROUP_LABEL, NodePlan, SYSTEM } from '../nodes';
+import { GROUP_LABEL, NodePlan, ZONE_LABEL, SYSTEM } from '../nodes';
 
 /** kubeadm's control plane taint, which reserves the system node for CoreDNS. */
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane=:NoSchedule';
@@ -91,7 +91,7 @@ export class Node {
       `--node-ip=${address}`,
       // Each kubelet would collect statistics for the containers of all nodes every ten seconds, and no test reads them.
       '--housekeeping-interval=2m',
-      `--node-labels=topology.kubernetes.io/zone=${zone},${GROUP_LABEL}=${group}`,
+      `--node-labels=${ZONE_LABEL}=${zone},${GROUP_LABEL}=${group}`,
       ...(group === SYSTEM ? [`--register-with-taints=${CONTROL_PLANE}`] : []),
     ]);
   }
