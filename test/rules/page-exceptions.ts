@@ -21,6 +21,7 @@ export const PAGE_EXCEPTIONS = new Map<string, PageException>([
     },
   ],
   ['pod-index-label-min-version', { minor: 27, because: 'the label is there from 1.28 on' }],
+  ['zone-variable-guarded', { minor: 35, because: 'pods of earlier versions do not get the label' }],
   ['vct-attributes-class-gated', { minor: 31, because: 'the field is unknown before 1.29, and kept from 1.34 on' }],
   ['parallel-update-at-once', { minor: 37, because: 'earlier versions replace one pod at a time' }],
   ['recreate-drops-quorum', { minor: 38, because: 'earlier versions reject Recreate' }],

@@ -58,6 +58,7 @@ import { statefulSetKind } from './stateful-set-kind';
 import { templateHostnameIgnored } from './template-hostname-ignored';
 import { templateReservedLabels } from './template-reserved-labels';
 import { workloadSelectorOverlap } from './workload-selector-overlap';
+import { zoneVariableGuarded } from './zone-variable-guarded';
 import { selectorValid } from '../constraints/labels';
 import { templateHostnameOverride } from '../constraints/pod';
 import {
@@ -132,6 +133,7 @@ export const IDENTITY_RULES: readonly Rule[] = [
   serviceHostNamespace,
   namespaceExplicit,
   podIndexLabelMinVersion,
+  zoneVariableGuarded,
   perPodServiceOrdinal,
   perPodServiceSelector,
   peerServiceSelector,

@@ -54,7 +54,8 @@ export class Spread {
    * Spreads the pods across nodes and zones where possible. All pods are still scheduled in a small cluster.
    *
    * The scheduler ignores spread constraints on nodes without a zone label, so this also adds a preferred anti-affinity
-   * by host name, unless `scheduling` already says whether these pods share a node.
+   * by host name, unless `scheduling` already says whether these pods share a node. If only some nodes have a zone
+   * label, a pod may share one of those rather than go to a busier node without it.
    */
   public static soft(): Spread {
     const { _constraints } = Spread.of({ topologyKey: Spread.HOSTNAME }, { topologyKey: Spread.ZONE });
