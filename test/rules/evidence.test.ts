@@ -1,5 +1,5 @@
 // Rules that go by what the manifests show of a server, and stay silent or mild without it.
-import { DELETE_POD, findings, parse, severityOf } from './harness';
+import { DELETE_ONLY_POD, findings, parse, severityOf } from './harness';
 import { manifestsOf } from '../../e2e/linter/startup/cases';
 import { RULES } from '../../src/rules';
 
@@ -21,7 +21,7 @@ describe('a probe on a port that the container does not declare', () => {
       {
         severity: 'warning',
         message: expect.stringContaining('the port of Service "db"'),
-        fix: 'write port: 8080' + DELETE_POD,
+        fix: 'write port: 8080' + DELETE_ONLY_POD,
       },
     ]);
   });
@@ -33,7 +33,7 @@ describe('a probe on a port that the container does not declare', () => {
 
   test('gets a warning if the image is a known server that listens on a different port', () => {
     expect(findings(rule('probe-port-exists'), sketch('image: postgres, port: 5433'))).toMatchObject([
-      { severity: 'warning', fix: 'write port: 5432' + DELETE_POD },
+      { severity: 'warning', fix: 'write port: 5432' + DELETE_ONLY_POD },
     ]);
   });
 

@@ -97,8 +97,10 @@ export function findings(rule: Rule, objects: any[], minor = 28, clusterDomain =
 }
 
 /** The end of a fix for a pod that does not start, in a StatefulSet with OrderedReady and a rolling update. */
-export const DELETE_POD =
+export const DELETE_ONLY_POD =
   '; if a pod already fails, delete it once you have applied the fix, because with OrderedReady it does not get a new template until it is ready';
+/** The same for the several pods of `validSet()`, whose update strategy can bring the old template back. */
+export const DELETE_POD = `${DELETE_ONLY_POD}; first also set updateStrategy.rollingUpdate.partition: 0, or the deleted pod can come back with the old template`;
 
 /** Matches an error that has become a warning because the input does not prove its harm. */
 export const UNPROVEN = { severity: 'warning', severityChanges: [{ step: 'no-proof', from: 'error' }] };

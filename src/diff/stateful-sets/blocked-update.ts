@@ -4,6 +4,7 @@ import { hasCondition } from '../../model/objects/conditions';
 import { waitsForFailingPod } from '../../model/objects/disruption/update-strategy';
 import type { SetView } from '../../model/objects/set-view';
 import type { Json } from '../../model/values/json';
+import { beforeDeletion } from '../../rules/runner/failing-pods';
 import { manualPage } from '../../text/manual';
 import { type FieldChange, none, ofWholeObject } from '../changes/change';
 import { isLive } from '../changes/kept';
@@ -21,12 +22,14 @@ const PAGE = manualPage('guides/updates.md#if-an-update-does-not-go-on');
  */
 export function blockedUpdate({ old, next }: Update, renderings: Renderings, results: Results): FieldChange[] {
   const set = renderings.before.viewOf(old);
-  if (!waitsForFailingPod(renderings.after.viewOf(next))) return [];
+  const newSet = renderings.after.viewOf(next);
+  if (!waitsForFailingPod(newSet)) return [];
   const evidence = hasLiveStatus(old) ? fromLiveObjects(set) : fromRepairedFinding(old, next, results);
   if (evidence === undefined) return [];
   const message =
     `${evidence}; with podManagementPolicy: OrderedReady, the update waits until every pod is ready, ` +
-    'so once this change is applied, delete each pod that needs the new template to become ready';
+    'so once this change is applied, delete each pod that needs the new template to become ready' +
+    beforeDeletion(newSet);
   return [ofWholeObject({ ...none('diff-update-waits', message, 'warning'), page: PAGE })];
 }
 

@@ -1,7 +1,8 @@
 // With OrderedReady, a rolling update replaces no pod while one is not ready. A fix in the pod template therefore never
 // reaches the pod that needs it. The findings say so, and `diff` warns about the change that brings the fix.
 import type { RuleResult } from './versions';
-import { waitsForFailingPod } from '../../model/objects/disruption/update-strategy';
+import { isDeclared } from '../../model/objects/declared';
+import { recreatesOldPods, waitsForFailingPod } from '../../model/objects/disruption/update-strategy';
 import { runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import type { Rule } from '../rule';
@@ -20,5 +21,14 @@ export function saysPodFails(rule: Rule, { problem, severity, set }: RuleResult)
 }
 
 export function withAdviceOnFailingPod(fix: string, set: SetView): string {
-  return waitsForFailingPod(set) && runsPods(set) ? `${fix}; ${DELETE_FAILING_POD}` : fix;
+  return waitsForFailingPod(set) && runsPods(set) ? `${fix}; ${DELETE_FAILING_POD}${beforeDeletion(set)}` : fix;
+}
+
+/** The end of the advice to delete a pod, if that alone may not give it the new template. */
+export function beforeDeletion(set: SetView): string {
+  if (!recreatesOldPods(set)) return '';
+  const setting = isDeclared(set)
+    ? `updatePolicy: UpdatePolicy.rolling({ fromOrdinal: ${set.start} })`
+    : 'updateStrategy.rollingUpdate.partition: 0';
+  return `; first also set ${setting}, or the deleted pod can come back with the old template`;
 }

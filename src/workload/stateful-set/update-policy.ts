@@ -11,6 +11,9 @@ export interface RollingUpdateOptions {
    * ordinal 5, `fromOrdinal: 6` becomes `partition: 1`. Use a value between `ordinalsStart` and the highest ordinal. A
    * higher value updates no pods and causes a warning.
    *
+   * Without this option, a pod that is deleted before the update has reached it can come back with the old revision.
+   * State the first ordinal to prevent that, for example to repair a broken pod.
+   *
    * @default - all pods are updated
    * @see https://github.com/kubernetes/kubernetes/issues/128529
    */

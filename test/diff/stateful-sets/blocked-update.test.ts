@@ -80,3 +80,28 @@ describe('without live objects, a change', () => {
     expect(warnings([statefulSet(old)], statefulSet(next))).toEqual([]);
   });
 });
+
+describe('the advice to delete a pod that is not ready', () => {
+  const ROLLING = { type: 'RollingUpdate' };
+  const adviceFor = (spec: Json): string => {
+    const old = live(statefulSet({ image: 'example.org/server:2' }, spec), { replicas: spec.replicas });
+    return warnings([old], statefulSet({}, spec))[0];
+  };
+
+  test.each<[string, Json]>([
+    ['RollingUpdate without its options', ROLLING],
+    ['a partition', { ...ROLLING, rollingUpdate: { partition: 1 } }],
+  ])('first asks for the partition 0 with %s, which can bring the old template back', (_, updateStrategy) => {
+    expect(adviceFor({ replicas: 3, updateStrategy })).toContain(
+      'first also set updateStrategy.rollingUpdate.partition: 0, or the deleted pod can come back with the old template',
+    );
+  });
+
+  test.each<[string, Json]>([
+    ['a single pod', { replicas: 1, updateStrategy: ROLLING }],
+    ['the default of the API server', { replicas: 3 }],
+    ['the partition 0', { replicas: 3, updateStrategy: { ...ROLLING, rollingUpdate: { partition: 0 } } }],
+  ])('asks for nothing else with %s', (_, spec) => {
+    expect(adviceFor(spec)).toContain(ADVICE);
+  });
+});

@@ -1,3 +1,5 @@
+import { JsonPatch } from 'cdk8s';
+import { type StatefulWorkloadProps, UpdatePolicy } from '../../../src';
 import { compare } from '../../../src/diff/pipeline/compare';
 import { RULES } from '../../../src/rules';
 import { DNS_RULES } from '../../../src/rules/dns';
@@ -5,7 +7,8 @@ import { isAboutFailingPods } from '../../../src/rules/runner/failing-pods';
 import { judge } from '../../../src/rules/runner/run';
 import { fsGroupSet } from '../../../src/rules/storage/fs-group-set';
 import { sampledTest } from '../../sample';
-import { DELETE_POD, afterChange, findings } from '../harness';
+import { db } from '../../support';
+import { DELETE_ONLY_POD, DELETE_POD, afterChange, findings } from '../harness';
 import { page } from '../page';
 
 const withSpec = (objects: readonly any[], spec: object) =>
@@ -68,7 +71,7 @@ describe.each([...EXAMPLES, ...OTHER_CASES])('a finding of $id about $what', ({ 
     );
 
   test('says to delete a failing pod, and diff warns about the fix without stopping it', () => {
-    expect(fixWith(ORDERED).slice(-DELETE_POD.length)).toBe(DELETE_POD);
+    expect(fixWith(ORDERED)).toContain(DELETE_ONLY_POD);
     expect(warningsWith(ORDERED)).toMatchObject([{ effect: 'none', severity: 'warning' }]);
   });
 
@@ -77,7 +80,7 @@ describe.each([...EXAMPLES, ...OTHER_CASES])('a finding of $id about $what', ({ 
     { ...ORDERED, updateStrategy: { type: 'Recreate' } },
     { ...ORDERED, updateStrategy: { type: 'OnDelete' } },
   ])('needs neither with %j', (spec) => {
-    expect(fixWith(spec)).not.toContain(DELETE_POD);
+    expect(fixWith(spec)).not.toContain(DELETE_ONLY_POD);
     expect(warningsWith(spec)).toEqual([]);
   });
 });
@@ -108,11 +111,37 @@ describe.each(['redis:8.2.1', 'valkey/valkey:9'])('the finding that %s cannot wr
 
   test('has a rescue for a server that runs', () => {
     expect(fixWith('--appendonly', 'no')).toContain('in each pod, run chown 999 /mnt');
-    expect(fixWith('--appendonly', 'no')).not.toContain(DELETE_POD);
+    expect(fixWith('--appendonly', 'no')).not.toContain(DELETE_ONLY_POD);
   });
 
   test('has none for a server that never starts', () => {
     expect(fixWith('--appendonly', 'yes')).not.toContain('chown');
     expect(fixWith('--appendonly', 'yes')).toContain(DELETE_POD);
   });
+});
+
+describe('the advice to delete a failing pod of a StatefulWorkload', () => {
+  const fixWith = (props: StatefulWorkloadProps) => {
+    const { workload } = db(props);
+    workload.statefulSet.addJsonPatch(
+      JsonPatch.replace('/spec/template/spec/containers/0/readinessProbe/tcpSocket/port', 'missing'),
+    );
+    return workload.findings.find(({ ruleId }) => ruleId === 'probe-port-exists')!.fix;
+  };
+
+  test.each([
+    [{}, 0],
+    [{ ordinalsStart: 5 }, 5],
+  ])('with %j first asks for fromOrdinal: %i, because the default brings the old template back', (props, first) => {
+    expect(fixWith(props)).toContain(
+      `${DELETE_ONLY_POD}; first also set updatePolicy: UpdatePolicy.rolling({ fromOrdinal: ${first} }), or the deleted pod`,
+    );
+  });
+
+  test.each([{ replicas: 1 }, { updatePolicy: UpdatePolicy.rolling({ fromOrdinal: 0 }) }])(
+    'asks for nothing else with %j',
+    (props) => {
+      expect(fixWith(props).slice(-DELETE_ONLY_POD.length)).toBe(DELETE_ONLY_POD);
+    },
+  );
 });

@@ -1,7 +1,7 @@
 import { Sketch, manifestsOf } from '../../../e2e/linter/startup/cases';
 import { AS_ROOT, AS_USER, dataFindings, dataMistakes } from '../../../e2e/linter/startup/data-mistakes';
 import { ManifestChecker } from '../../../src';
-import { DELETE_POD } from '../harness';
+import { DELETE_ONLY_POD } from '../harness';
 
 const pod = (securityContext: object) => ({ pod: { securityContext } });
 const fixes = (sketch: Sketch): string[] => dataFindings(sketch).map(({ fix }) => fix);
@@ -67,7 +67,7 @@ describe('mount-root-not-empty for Postgres, which must own its directory', () =
       'keep the mount as it is, and set the environment variable PGDATA to /var/lib/postgresql/data/pgdata; ' +
         'do this only while the volume has no data, because the server would no longer find existing data; ' +
         'for a volume with data, remove subPath and set PGDATA to /var/lib/postgresql/data/pg, which is the same place on the volume' +
-        DELETE_POD,
+        DELETE_ONLY_POD,
     ]);
   });
 

@@ -1,6 +1,7 @@
 import { MAX_UNAVAILABLE, batchSize, updateBatches } from './update-order';
 import { tolerated } from '../../identity/quorum';
 import { integer, map } from '../../values/json';
+import { most } from '../scale';
 import { needsMajority, voterCount } from '../servers/server-conditions';
 import type { SetView } from '../set-view';
 
@@ -43,6 +44,17 @@ export function updateCanLoseQuorum(set: SetView, minor: number): boolean {
 /** Whether an update replaces no pod while one is not ready, even if the new template would repair that pod. */
 export function waitsForFailingPod(set: SetView): boolean {
   return ordered(set) && rolls(set);
+}
+
+/**
+ * Whether a deleted pod can come back with the old template during a rolling update. That holds below a partition.
+ * If `type` is stated without `rollingUpdate`, it holds for every ordinal below the number of pods that are still old.
+ *
+ * @see kubernetes v1.34.3 pkg/controller/statefulset/stateful_set_utils.go (newVersionedStatefulSetPod), and a run of it
+ */
+export function recreatesOldPods(set: SetView): boolean {
+  const { type, rollingUpdate: options } = map(set.spec.updateStrategy);
+  return partition(set) > 0 || (type === 'RollingUpdate' && !options && most(set) > 1);
 }
 
 /** Whether a value is valid for a StatefulSet's `maxUnavailable`: a positive integer, or 1% to 100%. */
