@@ -32,6 +32,8 @@ export interface ManualSteps {
   readonly leavesDataBehind?: boolean;
   /** If set, all that the steps take from the manifests, apart from numbers and from the names of objects. */
   readonly quoted?: readonly string[];
+  /** The names of the PVCs that leave the manifests, and that the steps keep from being pruned. */
+  readonly keptClaims?: readonly string[];
 }
 
 /** Manual steps, with the StatefulSet that they are for. */

@@ -56,6 +56,6 @@ export function jsonChanges({
       copy,
     }),
   );
-  const steps = procedures.map(({ quoted: _, ...procedure }) => procedure);
+  const steps = procedures.map(({ quoted: _, keptClaims: _claims, ...procedure }) => procedure);
   return `${json({ changes: rows, forecasts, notices: [...leadingNotes, ...notices], notJudged, procedures: steps, kubernetesVersion: `1.${minor}` })}\n`;
 }

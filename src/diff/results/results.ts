@@ -44,6 +44,8 @@ export class Results {
   private readonly procedures = new ProcedureList();
   /** The procedures that move the volumes of renamed StatefulSets, by the old StatefulSet. */
   private readonly volumeMoves = new Map<Json, Procedure>();
+  /** The procedures that keep removed PVCs, by the namespace and the name of the PVC. */
+  private readonly claimKeepers = new Map<string, Procedure>();
   private readonly changes: Change[] = [];
   private readonly notJudged: ReportedReviewEntry[] = [];
   private readonly placedEntries: PlacedReviewEntry[] = [];
@@ -97,7 +99,7 @@ export class Results {
     const isManual = effect === 'hazard' || needsManualSteps({ effect, ...acceptance });
     const needsSteps = procedure !== undefined && isManual && procedure.ruleIds.includes(ruleId);
     const commands = needsSteps ? procedure.steps.map(({ command }) => command) : [];
-    const move = ruleId === 'diff-claim-removed' && this.volumeMoves.get(this.renderings.before.of(object));
+    const move = ruleId === 'diff-claim-removed' && this.procedureForClaim(object);
     const lacksSteps = isManual && !needsSteps && !move;
     const obstacle = isObstacle(steps) ? steps : NO_TESTED_STEPS;
     const change: Change = {
@@ -141,6 +143,7 @@ export class Results {
     if (procedure === undefined || isObstacle(procedure)) return;
     this.procedures.add(procedure);
     if (renamedSet !== undefined) this.volumeMoves.set(renamedSet, procedure);
+    for (const claim of procedure.keptClaims ?? []) this.claimKeepers.set(`${procedure.namespace}/${claim}`, procedure);
   }
 
   addAll(object: Json, fieldChanges: readonly FieldChange[]): void {
@@ -248,6 +251,12 @@ export class Results {
       all.map(({ old, next }) => next ?? old).filter(({ kind }) => kind === 'StatefulSet'),
     );
     return new Set([...compared, ...uncompared.filter((set) => this.isMentioned(set))].map(keyOf)).size;
+  }
+
+  /** The procedure of a StatefulSet that makes the removal of its PVC safe. */
+  private procedureForClaim(claim: Json): Procedure | undefined {
+    const keeper = this.claimKeepers.get(`${namespaceOf(claim)}/${nameOf(claim)}`);
+    return keeper ?? this.volumeMoves.get(this.renderings.before.of(claim));
   }
 
   private acceptanceOf(object: Json, fieldChange: FieldChange): Pick<Change, 'accept' | 'accepted'> {

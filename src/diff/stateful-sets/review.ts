@@ -1,10 +1,10 @@
-import { CLASS_ANNOTATION } from '../../model/identity/labels';
+import { CLASS_ANNOTATION, COPIES_ANNOTATION } from '../../model/identity/labels';
 import { lowestOfAutoscaler } from '../../model/objects/scale';
 import type { SetView } from '../../model/objects/set-view';
 import { type Json, map, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { changedKeys, isSame } from '../changes/differences';
-import { describedField } from '../changes/field';
+import { describedField, itemIn } from '../changes/field';
 import { harmless } from '../changes/harmless';
 import {
   type Classes,
@@ -72,6 +72,7 @@ export function reviewSet(update: SetUpdate, selected: SelectedLabels): ReviewEn
     ...reviewMetadata({ kind: 'StatefulSet', from: old.metadata, to: next.metadata }, selected),
     ...classifyFields(SET_FIELDS, old.spec, next.spec, { path: ['spec'] }, ['spec']),
     ...reviewScaleUp(update),
+    ...reviewCopies(update),
   ];
 }
 
@@ -156,4 +157,22 @@ function adviceOnFounders({ bootstrapSize }: SetView, next: SetView): string {
   const ofFounders = `${keep}, because members that start with different lists can form two clusters`;
   const ofMembers = 'it must name the new pods too, as that of PeerSelection.all() does';
   return `; if the server reads its peer list only to found the cluster, ${ofFounders}; if the list is its membership, ${ofMembers}`;
+}
+
+/** The rules and the steps of a scale-down rely on the declared copies, so only their first statement is harmless. */
+function reviewCopies({ old, next }: SetUpdate): ReviewEntry[] {
+  const [from, to] = [old.view.copies, next.view.copies];
+  if (from === undefined || from === to) return [];
+  const field = itemIn({}, 'annotation', COPIES_ANNOTATION);
+  const path = ['metadata', 'annotations', COPIES_ANNOTATION];
+  return review('rollout', riskOfOtherCopies(from, to))({ field, path, from, to });
+}
+
+function riskOfOtherCopies(from: number, to: number | undefined): string {
+  if (to === undefined) {
+    return 'drains and updates are no longer checked against the copies, and a later scale-down gets no steps that move the data';
+  }
+  return to < from
+    ? 'if the server now keeps fewer copies, fewer lost disks can destroy an item'
+    : 'existing items keep their old number of copies until the server has copied them, so allow more disruptions only after that';
 }

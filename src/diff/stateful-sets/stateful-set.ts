@@ -12,6 +12,7 @@ import { filledIn } from '../changes/filled-in';
 import { isLive, withKept } from '../changes/kept';
 import { nameOf } from '../changes/object-names';
 import { orderOf } from '../changes/restarts';
+import { isGrown } from '../claims/claim';
 import { isOutsideQuorum, membersOf } from '../data/members';
 import { keepsData } from '../data/volumes';
 import type { Renderings } from '../manifests/renderings';
@@ -86,6 +87,7 @@ export function transitionOf(update: Omit<Update, 'hasDroppedFields'>, rendering
     declared: next,
     oldClaimSize: (claim) => renderings.before.claimSize(old, claim),
     newClaimSize: (claim) => renderings.after.claimSize(next, claim),
+    losesGrownClaim: (claim) => losesGrownClaim(old, claim, renderings),
     minor: renderings.minor,
     images: renderings.settings.images,
     appliedBy: renderings.settings.appliedBy,
@@ -93,8 +95,14 @@ export function transitionOf(update: Omit<Update, 'hasDroppedFields'>, rendering
   };
 }
 
-function changedScaling(old: Json, next: Json, { before, after }: Renderings): Scaling {
-  const [oldSet, newSet] = [before.viewOf(old), after.viewOf(next)];
+function losesGrownClaim(set: Json, name: string, { before, after }: Renderings): boolean {
+  const { namespace } = before.viewOf(set);
+  const [old, next] = [before, after].map(({ all }) => all.find('PersistentVolumeClaim', namespace, name));
+  return old !== undefined && isGrown(old) && next === undefined;
+}
+
+function changedScaling(old: Json, next: Json, renderings: Renderings): Scaling {
+  const [oldSet, newSet] = [renderings.before.viewOf(old), renderings.after.viewOf(next)];
   return oldSet.spec.replicas === newSet.spec.replicas ? {} : scalingOf(oldSet, newSet);
 }
 

@@ -34,7 +34,7 @@ describe('a scale-down of pods with shards', () => {
   test('is a hazard that says first what happens to the data', () => {
     expect(changes).toMatchObject([{ ruleId: 'diff-replicas-down', effect: 'hazard', severity: 'error' }]);
     expect(changes[0].message).toMatch(
-      /^removes db-3, db-4; the pods hold shards with 2 copies of each item, so some items may become unavailable: remove one pod at a time/,
+      /^removes db-3, db-4; the pods hold shards with 2 copies of each item, so some items may become unavailable; diff cannot see whether their data has moved: first move it/,
     );
     expect(text).toContain('manual steps that keep the data of StatefulSet db');
   });

@@ -1,3 +1,4 @@
+import { keepingLeavingClaims } from './leaving-claims';
 import { changedMembers } from './members';
 import { recreated } from './recreated';
 import { renamed } from './renamed';
@@ -63,5 +64,5 @@ function completed(transition: Transition, manualSteps: ManualSteps | Obstacle):
   if (isObstacle(manualSteps)) return manualSteps;
   const { declared, name, appliedBy } = transition;
   const before = [...manualSteps.before, ...(appliedBy === 'helm' ? [HAS_HELM_UPGRADE] : [])];
-  return { namespace: namespaceOf(declared), name, ...manualSteps, before };
+  return { namespace: namespaceOf(declared), name, ...keepingLeavingClaims(transition, manualSteps), before };
 }

@@ -28,6 +28,8 @@ export interface Transition extends Pick<SetChange, 'members' | 'newMembers' | '
   /** The size of a member's PVC, by its name. With `growTo`, it differs from that of the template. */
   readonly oldClaimSize: (claim: string) => unknown;
   readonly newClaimSize: (claim: string) => unknown;
+  /** Whether a PVC that `growTo` has put into the old manifests is missing from the new ones. */
+  readonly losesGrownClaim: (claim: string) => boolean;
   readonly minor: number;
   readonly appliedBy?: AppliedBy;
   /** Whether the old or the new StatefulSet has `preventDeletion` or `deletionProtection`. */

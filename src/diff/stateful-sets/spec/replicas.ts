@@ -6,11 +6,14 @@ import { claimName, podName } from '../../../model/identity/names';
 import { tolerated } from '../../../model/identity/quorum';
 import { list } from '../../../model/values/json';
 import { upToThree } from '../../../model/values/up-to-three';
+import { manualPage } from '../../../text/manual';
 import { type Classification, hazard, inPlace } from '../../changes/change';
 import type { Difference } from '../../changes/differences';
 import { ordinalsOnlyIn } from '../../changes/restarts';
 import { whyNotJoining } from '../../data/members';
 import { pageFor } from '../../data/page';
+
+const SHRINK_BY_MERGES = manualPage('guides/scaling.md#remove-pods-that-hold-shards');
 
 /** The effect of changing `spec.replicas`. */
 export function judgeReplicas(change: SetChange, { from, to }: Difference): Classification {
@@ -108,7 +111,10 @@ function effectOnData(change: SetChange, removed: readonly number[]): string {
   }
   if (copies !== undefined) {
     const effect = removed.length < copies ? 'some items lose a copy' : 'some items may become unavailable';
-    return `; the pods hold shards with ${copiesOfEachItem(copies)}, so ${effect}: remove one pod at a time, and first move its data to the pods that stay`;
+    const advice = isQuorum(change.next, change.images)
+      ? 'remove one pod at a time, and first move its data to the pods that stay'
+      : `first move it to the pods that stay, as described in ${SHRINK_BY_MERGES}`;
+    return `; the pods hold shards with ${copiesOfEachItem(copies)}, so ${effect}; diff cannot see whether their data has moved: ${advice}`;
   }
   return mayHoldOwnData(change)
     ? '; data that only the removed pods hold becomes unavailable, so first move it to the pods that stay'
