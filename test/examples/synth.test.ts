@@ -17,6 +17,7 @@ const ACKNOWLEDGED: Record<string, string[]> = {
   'glusterfs': BOOTSTRAP_TOGETHER,
   'mongodb': BOOTSTRAP_TOGETHER,
   'rabbitmq': BOOTSTRAP_TOGETHER,
+  'seaweedfs': BOOTSTRAP_TOGETHER,
   'shop': [...SHOP, ...SHOP],
   'vault': BOOTSTRAP_TOGETHER,
 };
