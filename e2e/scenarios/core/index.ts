@@ -1,4 +1,5 @@
 import { bootstrapDeadlock } from './bootstrap-deadlock';
+import { brokenPod } from './broken-pod';
 import { budget } from './budget';
 import { canary } from './canary';
 import { coreDnsPatch } from './core-dns-patch';
@@ -15,10 +16,13 @@ import { orderedStart } from './ordered-start';
 import { ownNameExpansion } from './own-name-expansion';
 import { parallelStart } from './parallel-start';
 import { peerServices } from './peer-services';
+import { placement } from './placement';
 import { podKilled } from './pod-killed';
 import { podSecurity } from './pod-security';
+import { podZone } from './pod-zone';
 import { retention } from './retention';
 import { rollingUpdate } from './rolling-update';
+import { scaleDownAfterGrowth } from './scale-down-after-growth';
 import { scaleDownAndUp } from './scale-down-and-up';
 import { secondVolume } from './second-volume';
 import { setupJob } from './setup-job';
@@ -55,6 +59,10 @@ export const SCENARIOS: readonly Scenario[] = [
   peerServices,
   volumeGuide,
   goingBack,
+  brokenPod,
+  scaleDownAfterGrowth,
+  placement,
+  podZone,
   drainEveryNode,
   drainCrowdedNode,
   nodeLost,

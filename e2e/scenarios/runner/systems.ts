@@ -35,6 +35,7 @@ import { prometheusReplicas } from '../servers/prometheus/replicas';
 import { prometheusUpkeep } from '../servers/prometheus/upkeep';
 import { rabbitMqCluster } from '../servers/rabbitmq/cluster';
 import { redisCache } from '../servers/redis/cache';
+import { redisCatchingUp } from '../servers/redis/catching-up';
 import { redisCluster } from '../servers/redis/cluster';
 import { redisClusterNfs } from '../servers/redis/cluster-nfs';
 import { redisColdEmptyMaster, redisEmptyMaster } from '../servers/redis/empty-master';
@@ -45,6 +46,7 @@ import { redisReplication, redisPartialCopy } from '../servers/redis/replication
 import { statedImage } from '../servers/redis/stated-image';
 import { redisUpkeep } from '../servers/redis/upkeep';
 import { REDIS_7 } from '../servers/redis/version-7';
+import { seaweedByMerges } from '../servers/seaweedfs/by-merges';
 import { seaweedMoreMasters } from '../servers/seaweedfs/more-masters';
 import { seaweedShards } from '../servers/seaweedfs/shards';
 import { vaultCluster } from '../servers/vault/cluster';
@@ -80,6 +82,7 @@ import { UPGRADES_WITH_PVC } from '../topics/upgraded-with-pvc';
 /** The scenarios that run real servers. */
 export const SYSTEMS: readonly Scenario[] = [
   redisReplication,
+  redisCatchingUp,
   redisPartialCopy,
   redisColdEmptyMaster,
   redisEmptyMaster,
@@ -103,6 +106,7 @@ export const SYSTEMS: readonly Scenario[] = [
   glusterVolume,
   garageCluster,
   seaweedShards,
+  seaweedByMerges,
   seaweedMoreMasters,
   vaultCluster,
   ...STORED_ADDRESSES,

@@ -54,14 +54,8 @@ export const seaweedShards: Scenario = {
     const servers = await LiveSet.start(context, three);
     await whenRegistered(context, 3);
     context.runs('weed', /\d+\.\d+/.exec(await context.exec('master-0', ['weed', 'version']))![0]);
-    const items = await Items.write(context, await startClient(context, SEAWEEDFS));
-    const assertReadable = async () => {
-      await items.untilMore(10);
-      const copies = await items.copies();
-      context.step(`${copies.length} acknowledged items were read`);
-      const [unreadable, single] = [0, 1].map((number) => copies.filter((count) => count === number).length);
-      deepStrictEqual({ unreadable, single }, { unreadable: 0, single: 0 });
-    };
+    const items = await Items.write(context, await startClient(context, SEAWEEDFS), 'http://master-0.master:9333');
+    const assertReadable = () => items.assertTwoCopies();
     await assertReadable();
 
     context.step('growing to five pods');

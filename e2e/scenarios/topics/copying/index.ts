@@ -1,3 +1,4 @@
+import { restoreAnotherFile } from './another-file';
 import { lostDiskBesideBucket } from './bucket';
 import { FROM_DEPLOYMENTS } from './deployment';
 import { copyAfterFailure } from './failed-load';
@@ -11,6 +12,7 @@ import { Scenario } from '../../runner/scenario';
 export const COPYING: readonly Scenario[] = [
   copyPostgres,
   copyAfterFailure,
+  restoreAnotherFile,
   postgresDumps,
   ...POSTGRES_MAJORS,
   copyRedis,

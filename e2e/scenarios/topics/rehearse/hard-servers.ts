@@ -1,7 +1,10 @@
 // Tries `rehearse --hard` with the README's app, the server classes and the clustered examples.
 import { strictEqual } from 'assert';
+import { readFileSync } from 'fs';
+import { join } from 'path';
 import { App, ChartProps, Size } from 'cdk8s';
 import { HardRuns, Words, tolerances, wordOptions } from './hard-run';
+import { seaweedImage } from './images';
 import { copyRedisReplica, followRedisPartner, replaceEtcdMember, replaceGarageNode } from './manual-steps';
 import { Stage } from './stage';
 import { ElasticsearchChart } from '../../../../examples/elasticsearch/main';
@@ -12,6 +15,7 @@ import { MongoDbChart } from '../../../../examples/mongodb/main';
 import { RabbitMqChart } from '../../../../examples/rabbitmq/main';
 import { RedisClusterChart } from '../../../../examples/redis-cluster/main';
 import { RedisReplicationChart } from '../../../../examples/redis-replication/main';
+import { SeaweedFsChart } from '../../../../examples/seaweedfs/main';
 import { Credentials, Etcd, Postgres, Redis } from '../../../../src';
 import { REHEARSE_SCRIPT } from '../../../../src/cli/templates/workload';
 import type { Json } from '../../../../src/model/values/json';
@@ -123,6 +127,8 @@ function ofExample(name: string, chart: ExampleChart<ChartProps>): Pick<Server, 
   };
 }
 
+const ofSeaweedFs = (file: string) => readFileSync(join(__dirname, '../../../../examples/seaweedfs', file), 'utf8');
+
 const MONGOSH =
   'mongosh --quiet "mongodb://root:$ROOT_PASSWORD@127.0.0.1/shop?authSource=admin&readPreference=nearest&serverSelectionTimeoutMS=20000" --eval';
 const RABBITMQ = `${CURL} -u "$RABBITMQ_DEFAULT_USER:$RABBITMQ_DEFAULT_PASS" localhost:15672/api`;
@@ -208,6 +214,14 @@ const EXAMPLES: readonly Server[] = [
     read: `${GARAGE_HAS_SAVED_PEERS} && ${GARAGE}/ListBuckets`,
     options: [WITH_CURL],
     manualSteps: replaceGarageNode,
+  },
+  {
+    ...ofExample('seaweedfs', SeaweedFsChart),
+    system: 'SeaweedFS',
+    images: () => [seaweedImage()],
+    write: ofSeaweedFs('write.sh'),
+    read: ofSeaweedFs('read.sh'),
+    options: ['--stateful-set=volume'],
   },
 ];
 

@@ -32,6 +32,5 @@ export function keepingLeavingClaims(transition: Transition, manualSteps: Manual
     check: `kubectl get ${claims} --no-headers -o 'custom-columns=${columns}' | sort -u | xargs`,
     prints: 'keep <none>',
   };
-  const quoted = manualSteps.quoted && [...manualSteps.quoted, ...templates];
-  return { ...manualSteps, steps: [keep, ...manualSteps.steps], keptClaims, quoted };
+  return { ...manualSteps, steps: [keep, ...manualSteps.steps], keptClaims };
 }
