@@ -25,7 +25,7 @@ export const placement: Scenario = {
   ours: true,
   run: async (context) => {
     const nodes = await nodeNames(context);
-    const requests = await shareOf(context, nodes[0], 0.05);
+    const requests = await context.forManifests({ cpu: '100m', memory: '1Gi' }, () => shareOf(context, nodes[0], 0.05));
     let sets = 0;
     const nodesUsed = async (what: string, spread?: Spread): Promise<number> => {
       const chosen = await chosenNodes(context, (chart) => {
@@ -68,7 +68,7 @@ async function chosenNodes(context: Context, declare: (chart: Chart) => Stateful
 }
 
 /** The requests for a share of a node's CPU and memory. */
-async function shareOf(context: Context, node: string, share: number): Promise<Record<string, string>> {
+async function shareOf(context: Context, node: string, share: number): Promise<{ cpu: string; memory: string }> {
   const { cpu, memory } = (await context.client.get(`/api/v1/nodes/${node}`)).status.allocatable;
   return { cpu: `${Math.round(Number(cpu) * 1000 * share)}m`, memory: `${Math.round(parseInt(memory) * share)}Ki` };
 }
