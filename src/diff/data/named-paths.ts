@@ -64,7 +64,7 @@ export function barePaths(container: ComparedContainer): Value[] {
 
 /** Whether a container may still use a path: through a variable, its working directory, or a directory above it. */
 export function mayStillUse({ text, holder }: ComparedContainer, { name, value }: Value): boolean {
-  const above = foldersAbove(`${normalPath(value)}/`).filter((folder) => folder.startsWith('/'));
+  const above = [value, ...foldersAbove(`${normalPath(value)}/`)].filter((folder) => folder.startsWith('/'));
   const isNamed = new RegExp(`(?<![\\w.-])(${above.map(RegExp.escape).join('|')})/?(?![\\w./-])`).test(text);
   const readsVariable = name !== '' && new RegExp(`${RegExp.escape(name)}["']?[ \\t:=]+\\S*\\$`).test(text);
   const { workingDir } = holder.container;

@@ -201,7 +201,8 @@ class DataDirectories {
       const ofData = settings.filter((each) => !each.subdirectory && namesData(old, each, dataDirectories));
       if (ofData.some((each) => this.reportMoveIntoSubdirectory(each, successorsOf(each)))) return;
       const gone = oldPaths.filter((each) => successorsOf(each).length === 0 && namesData(old, each, dataDirectories));
-      if (isClaim && ofData.length === 0) this.reportDropped([...gone, ...barePaths(old)], mount);
+      const keepsOnlyJournal = ofData.every(({ name }) => /wal(\b|_)|journal/i.test(name));
+      if (isClaim && keepsOnlyJournal) this.reportDropped([...gone, ...barePaths(old)], mount);
       const isOwnData = !mount.isShared || settings.some(({ name }) => DATA_SETTING.test(name));
       return isOwnData ? this.checkWritable(mount.at) : this.reviewSharedFolder(mount.at);
     }
