@@ -28,10 +28,8 @@ export function claimsLostWithAppliers(
 ): Map<Json, LostClaims[]> {
   if (owners.length === 0) return new Map();
   const deletions = new Deletions(owners, pairs);
-  const sentAway = sentToOtherNamespaces(
-    owners.map(({ old }) => old),
-    newOwners,
-  );
+  const oldOwners = owners.map(({ old }) => old);
+  const sentAway = sentToOtherNamespaces(oldOwners, newOwners);
   const losses = new Map<Json, LostClaims[]>();
   for (const { old, next } of owners) {
     // An object that moves to another build has a successor, and is pruned all the same.

@@ -62,9 +62,9 @@ class ValueFilter {
     for (const each of [...(blank?.changes ?? []), ...(blank?.notJudged ?? [])]) {
       this.safe.add([each, each.message.split(CLAUSE_END)], each.name);
     }
-    for (const change of blank?.changes ?? []) {
-      this.blankChanges.set(keyOf(change), change);
-      if (change.path === 'spec.replicas') this.safe.add(`replicas ${change.from} → ${change.to}`);
+    for (const change of blank?.changes ?? []) this.blankChanges.set(keyOf(change), change);
+    for (const { from, to } of blank?.changes.filter(({ path }) => path === 'spec.replicas') ?? []) {
+      this.safe.add([`replicas ${from} → ${to}`, `a majority of the ${from} members is removed at once`]);
     }
     // Which of these sentences applies depends on the settings, so the second run may not produce it.
     const memberships = SOFTWARE.flatMap(({ upgrades }) => upgrades().membership ?? []);
