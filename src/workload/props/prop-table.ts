@@ -174,7 +174,7 @@ function booleanSpread({ spread }: Props): Mistake | undefined {
   return {
     message: `spread is ${spread}, as in cdk8s-plus, but a StatefulWorkload takes a Spread`,
     fix: spread
-      ? 'write Spread.perHost() to require different nodes, or Spread.soft() to prefer them'
+      ? 'call scheduling.spread() to require different nodes, or write Spread.soft() to prefer them'
       : 'write Spread.none()',
   };
 }
