@@ -2,7 +2,7 @@
 // reaches the pod that needs it. The findings say so, and `diff` warns about the change that brings the fix.
 import type { RuleResult } from './versions';
 import { isDeclared } from '../../model/objects/declared';
-import { recreatesOldPods, waitsForFailingPod } from '../../model/objects/disruption/update-strategy';
+import { partition, recreatesOldPods, waitsForFailingPod } from '../../model/objects/disruption/update-strategy';
 import { runsPods } from '../../model/objects/purpose/purpose';
 import type { SetView } from '../../model/objects/set-view';
 import type { Rule } from '../rule';
@@ -27,7 +27,13 @@ export function withAdviceOnFailingPod(fix: string, set: SetView): string {
 /** The end of the advice to delete a pod, if that alone may not give it the new template. */
 export function beforeDeletion(set: SetView): string {
   if (!recreatesOldPods(set)) return '';
-  const setting = isDeclared(set)
+  const declared = isDeclared(set);
+  // A partition holds pods back on purpose, and lowering it updates them, so only a pod below it justifies that.
+  if (partition(set) > 0) {
+    const field = declared ? 'fromOrdinal' : 'updateStrategy.rollingUpdate.partition';
+    return `; a pod below the partition comes back with the old template unless you first lower ${field}, which also updates the pods above it`;
+  }
+  const setting = declared
     ? `updatePolicy: UpdatePolicy.rolling({ fromOrdinal: ${set.start} })`
     : 'updateStrategy.rollingUpdate.partition: 0';
   return `; first also set ${setting}, or the deleted pod can come back with the old template`;

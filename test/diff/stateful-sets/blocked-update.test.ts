@@ -88,13 +88,18 @@ describe('the advice to delete a pod that is not ready', () => {
     return warnings([old], statefulSet({}, spec))[0];
   };
 
-  test.each<[string, Json]>([
-    ['RollingUpdate without its options', ROLLING],
-    ['a partition', { ...ROLLING, rollingUpdate: { partition: 1 } }],
-  ])('first asks for the partition 0 with %s, which can bring the old template back', (_, updateStrategy) => {
-    expect(adviceFor({ replicas: 3, updateStrategy })).toContain(
+  test('first asks for the partition 0 if RollingUpdate lacks its options, which can bring the old template back', () => {
+    expect(adviceFor({ replicas: 3, updateStrategy: ROLLING })).toContain(
       'first also set updateStrategy.rollingUpdate.partition: 0, or the deleted pod can come back with the old template',
     );
+  });
+
+  test('asks to lower a partition only for a pod below it, so that a broken canary does not release the update', () => {
+    const advice = adviceFor({ replicas: 3, updateStrategy: { ...ROLLING, rollingUpdate: { partition: 2 } } });
+    expect(advice).toContain(
+      'a pod below the partition comes back with the old template unless you first lower updateStrategy.rollingUpdate.partition, which also updates the pods above it',
+    );
+    expect(advice).not.toContain('partition: 0');
   });
 
   test.each<[string, Json]>([
