@@ -1,4 +1,5 @@
-# The Jobs of shrink.ts run this script. STAYING and LEAVING are the addresses of the volume servers.
+# The Jobs of shrink.ts run this script. STAYING and LEAVING are the addresses of the volume servers, and REMOVED is the
+# name of a pod that a scale-down has removed.
 set -eu
 cd /tmp
 
@@ -62,6 +63,10 @@ check_disk() {
   left=$(grep -E '[.](dat|ec[0-9]+)$' files | xargs)
   [ -z "$left" ] || fail "This PVC still has data: $left. Raise replicas again, and drain the pod."
   check_copies
+  # After a refusal, only this check runs again, and a revert may have started the pod meanwhile.
+  if timeout 10 wget -qO /dev/null "http://$REMOVED.volume:8080/status" 2> /dev/null; then
+    fail "$REMOVED runs again, and needs this PVC."
+  fi
 }
 
 "$1"

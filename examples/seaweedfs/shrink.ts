@@ -59,7 +59,7 @@ export function addClaimDeletion(servers: StatefulWorkload, formerReplicas: numb
         { image: KUBECTL, args: ['wait', '--for=delete', `pod/${pod}`, '--timeout=10m'] },
         {
           command: run('check_disk'),
-          envVariables: { STAYING: addresses(servers, 0) },
+          envVariables: { STAYING: addresses(servers, 0), REMOVED: kplus.EnvValue.fromValue(pod) },
           volumeMounts: [{ path: '/data', volume, readOnly: true }],
         },
       ],
