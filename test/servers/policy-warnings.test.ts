@@ -109,12 +109,12 @@ describe('a server whose egress is restricted', () => {
 });
 
 describe('a client that names the Service of Postgres without connect()', () => {
-  const warningsWith = (admitsReports: boolean) =>
+  const warningsWith = (admitsReports: boolean, address = (host: string) => host) =>
     renderedServer('Postgres', {}, (server, chart) => {
       const deployment = (name: string, envVariables = {}) =>
         new kplus.Deployment(chart, name, { metadata: { name }, containers: [{ image: 'shop:1', envVariables }] });
       server.connect(deployment('shop'));
-      const reports = deployment('reports', { PGHOST: kplus.EnvValue.fromValue(server.endpoint.hostname) });
+      const reports = deployment('reports', { PGHOST: kplus.EnvValue.fromValue(address(server.endpoint.hostname)) });
       server.workload.addNetworkPolicy({ clients: admitsReports ? [reports] : [] });
     })
       .server.workload.findings.filter(({ ruleId }) => ruleId === 'network-policy-admits-clients')
@@ -125,6 +125,13 @@ describe('a client that names the Service of Postgres without connect()', () => 
       expect.stringMatching(/^warning: no NetworkPolicy lets Deployment "reports" connect/),
     ]);
   });
+
+  test.each(['NAME://other/0', 'postgres://NAME:pw@other/shop', 'postgres://other/NAME'])(
+    'gets none if the name is not the host of the URL %s',
+    (url) => {
+      expect(warningsWith(false, (host) => url.replace('NAME', host.split('.')[0]))).toEqual([]);
+    },
+  );
 
   test('gets none once it is among the clients', () => {
     expect(warningsWith(true)).toEqual([]);

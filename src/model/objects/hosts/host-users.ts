@@ -20,6 +20,8 @@ export interface HostUser {
   readonly isOfPod?: boolean;
   /** Whether only a dot makes the word look like a host, as in `redis.conf`. */
   readonly isGuess?: boolean;
+  /** The name of the setting, which in a ConfigMap or a Secret is the key. */
+  readonly called?: string;
 }
 
 /** Captures the scheme, the host and the port of anything that may be an address. */
@@ -29,7 +31,9 @@ const DEFAULT_PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 }
 const HOST_SETTING = /host|addr|server|endpoint|url|uri|^-h$/i;
 /** Text after which such a word is a host, as in `redis://`, `user@` and `host: `. */
 const BEFORE_HOST = /(:\/\/|@|(host(name)?|server|addr(ess)?)["']? ?[:= ] ?["']?| -h )$/i;
-const LOOK_BACK = 16;
+/** Text before which such a word is the user of a URL, as in `postgres:secret@`. */
+const AFTER_USER = /^(:[^\s/@,]*)?@/;
+const [LOOK_BACK, LOOK_AHEAD] = [16, 256];
 const POD_NAME = /-\d+$/;
 const BELOW_POD = /^([^.]*-)?\d+\./;
 /** Ingress, the routes of the Gateway API, and those of OpenShift, Traefik, Contour and Istio. */
@@ -77,12 +81,13 @@ const indexOf = oncePerInput((all): Index => {
 
 function addAddresses(index: Index, literals: readonly Literal[]): void {
   for (const { literal, object, called = '' } of literals) {
-    const isHostSetting = HOST_SETTING.test(called) && !literal.includes('\n');
+    const isHostSetting = HOST_SETTING.test(called) && !/\n|:\/\//.test(literal);
     for (const { 1: scheme, 2: host, 3: port, index: start } of literal.matchAll(ADDRESS)) {
       const isAddress = Boolean(scheme ?? port) || host.includes('.') || isHostSetting;
       if (!isAddress && !BEFORE_HOST.test(literal.slice(Math.max(0, start - LOOK_BACK), start))) continue;
+      if (!isAddress && AFTER_USER.test(literal.slice(start + host.length, start + LOOK_AHEAD))) continue;
       const isOfPod = literal[start - 1] === '.' || BELOW_POD.test(host);
-      add(index, host, { object, port: port ? Number(port) : DEFAULT_PORTS[scheme], isRoute: false, isOfPod });
+      add(index, host, { object, port: port ? Number(port) : DEFAULT_PORTS[scheme], isRoute: false, isOfPod, called });
     }
   }
 }

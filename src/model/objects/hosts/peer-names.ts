@@ -340,7 +340,7 @@ export function namedTexts(set: SetView): Literal[] {
 }
 
 /** The ConfigMaps and Secrets that a StatefulSet requires and that are in the manifests. */
-export function objectsRead(set: SetView): Json[] {
+function objectsRead(set: SetView): Json[] {
   return [
     ...new Set(
       referencesOf(set)

@@ -5,8 +5,8 @@ import { APP_PART_OF, CLASS_ANNOTATION } from '../../identity/labels';
 import { type Json, list } from '../../values/json';
 import { namedPort } from '../containers/container-ports';
 import { usersOfHost } from '../hosts/host-users';
-import { objectsRead } from '../hosts/peer-names';
 import { oncePerInput } from '../per-container';
+import { referencesOf } from '../references';
 import type { SetView } from '../set-view';
 import { otherPodTemplates } from '../workloads';
 
@@ -15,9 +15,10 @@ export function connectionsTo(server: SetView): Array<{ client: SetView; closedF
   if (server.pod.hostNetwork === true || hasUnreadPolicies(server.all)) return [];
   const ofOnePod = servicesOfOnePod(server.all).get(server) ?? [];
   return [...server.services, ...ofOnePod.map(({ service }) => service)].flatMap(({ metadata, spec }) =>
-    usersOfHost(server.all, server.namespace, metadata?.name).flatMap(({ object, port, isGuess }) => {
+    usersOfHost(server.all, server.namespace, metadata?.name).flatMap(({ object, port, isGuess, called }) => {
       const ports = isGuess ? [] : portsBehind(server, spec, port);
-      const clients = podsUsing(server.all).get(object) ?? [];
+      const readers = podsUsing(server.all).get(object) ?? [];
+      const clients = readers.flatMap(({ pods, keys }) => (keys.length === 0 || keys.includes(called!) ? pods : []));
       const running = clients.filter((client) => ports.length > 0 && isClient(client, server));
       return running.map((client) => ({ client, closedFor: closedDirection(client, server, ports) }));
     }),
@@ -29,11 +30,14 @@ const servicesOfOnePod = oncePerInput((all) => Map.groupBy(serviceViews(all), ({
 /** A policy of Cilium or Calico may allow any connection. */
 const hasUnreadPolicies = oncePerInput((all) => unreadPolicies(all.objects).length > 0);
 
-/** The pods of each workload, and those that read each ConfigMap or Secret. */
+/** The pods of each workload, and those that read each ConfigMap or Secret. Without `keys`, they read all of it. */
 const podsUsing = oncePerInput((all) => {
-  const index = new Map<Json, SetView[]>();
+  const index = new Map<Json, Array<{ pods: SetView; keys: readonly string[] }>>();
   for (const pods of [...all.sets, ...otherPodTemplates(all)]) {
-    for (const object of [pods.object, ...objectsRead(pods)]) index.getOrInsert(object, []).push(pods);
+    index.set(pods.object, [{ pods, keys: [] }]);
+    for (const { kind, name, keys } of referencesOf(pods)) {
+      index.getOrInsert(all.find(kind, pods.namespace, name), []).push({ pods, keys });
+    }
   }
   return index;
 });
