@@ -9,6 +9,6 @@ export function addHideValues(command: Command): void {
     )
     .option(
       '--no-hide-values',
-      'quote values and hide only recognized secrets, even for pipes, for files that are not in Git, and with the setting hideValues',
+      'quote values and hide only recognized secrets, even for pipes, for uncommitted files, and with the setting hideValues',
     );
 }
