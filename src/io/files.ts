@@ -18,6 +18,11 @@ export function readText(path: string): string {
   return letters(readFileSync(path));
 }
 
+/** The text of a file, or undefined if the path is no file. */
+export function readTextIfFile(path: string): string | undefined {
+  return existsSync(path) && statSync(path).isFile() ? readText(path) : undefined;
+}
+
 /** Whether `path` is `folder` itself or is inside it. */
 export function isWithin(folder: string, path: string): boolean {
   const way = relative(resolve(folder), resolve(path));

@@ -95,6 +95,11 @@ describe('diff', () => {
     expect((await diff({ format: 'text' })).out.includes('helm template has failed')).toBe(isNoted);
   });
 
+  test('does not suspect a failed command if the empty chart of a CoreDnsPatch is new', async () => {
+    write({ 'old/a.yaml': VALID, 'new/a.yaml': VALID, 'new/cluster-dns.k8s.yaml': '' });
+    expect(await diff({ format: 'text' })).toEqual({ code: 0, out: expect.not.stringContaining('helm template') });
+  });
+
   testOnLinux('escapes the line breaks in the name of a file that it cannot read', async () => {
     const name = 'x\n::error::marker\n.yaml';
     write({ 'old.yaml': VALID, [name]: 'a: [' });

@@ -115,6 +115,15 @@ describe('addPodFile()', () => {
     },
   );
 
+  test.each(['host', '{host', '{host}, {name}', '${host}', '{}', ''])(
+    'refuses the entry %j in literals, which keeps no word',
+    (entry) => {
+      expect(refusal(withFile('header_up Host {host}', {}, { literals: ['{name}', entry] }).chart)).toContain(
+        `only a word in braces is kept for the program, so listing ${JSON.stringify(entry)} has no effect; write one word for each entry`,
+      );
+    },
+  );
+
   test('needs no literals for distinctive placeholders, or for the variables of a program', () => {
     expect(files('{fqdn} {ordinal+1} {serviceFqdn} ${name} %{host} {{id}} {shard}')['db-0_etc_db.conf']).toBe(
       'db-0.db.prod.svc.cluster.local 1 db.prod.svc.cluster.local ${name} %{host} {{id}} {shard}',

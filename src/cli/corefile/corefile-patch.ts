@@ -6,8 +6,10 @@ import { completed, isPatchedInValues } from '../../dns/advice/complete';
 import { Current, undecodedCharacter } from '../../dns/advice/current';
 import { deliver, Format, formatsOf } from '../../dns/advice/deliver';
 import { Rendered } from '../../dns/advice/delivery/rendered';
+import { foreignFile } from '../../dns/advice/foreign-files';
 import { PLATFORMS } from '../../dns/advice/platforms';
 import { shellWord } from '../../model/identity/shell-word';
+import { attempt } from '../process/attempt';
 import { Exit, needsFile, refusalLine, report, Terminal, UnusableInput } from '../process/output';
 
 const SAVED_OUTPUT = 'FILE';
@@ -50,6 +52,8 @@ function write(terminal: Terminal, files: readonly Rendered[], out: string | und
       'pass a different directory',
     );
   }
+  const foreign = foreignFile(files, (fileName) => attempt(() => terminal.readFile(join(out, fileName))).value);
+  if (foreign) throw new UnusableInput('--out', `${join(out, foreign.fileName)} ${foreign.message}`, foreign.fix);
   let paths: string[];
   try {
     paths = terminal.writeFiles(out, files);

@@ -117,11 +117,14 @@ function filesOfBoth(old: readonly Source[], next: readonly Source[]): string[] 
   return [...next, ...old.filter(({ file }) => !names.has(nameOfFile(file)))].map(({ file }) => file);
 }
 
-/** A file that was and stays empty is meant to be, as is that of a chart whose only construct renders no object. */
+/**
+ * A file that was and stays empty is meant to be. So is one that cdk8s has written for a chart without objects, such as
+ * that of a `CoreDnsPatch`, because a failed synth writes no file.
+ */
 function emptyOnOneSide(old: readonly Source[], next: readonly Source[]): string[] {
   const [before, after] = [old, next].map((sources) => Map.groupBy(sources, ({ file }) => nameOfFile(file)));
   const differs = (name: string): boolean => before.get(name)?.length !== after.get(name)?.length;
-  return filesOfBoth(old, next).filter((file) => differs(nameOfFile(file)));
+  return filesOfBoth(old, next).filter((file) => !file.endsWith('.k8s.yaml') && differs(nameOfFile(file)));
 }
 
 function namesOfFilesWithObjects(texts: Texts | undefined): Set<string> {

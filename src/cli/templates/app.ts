@@ -34,6 +34,7 @@ const FROM_GIT = /^(git[+:@]|github:|gitlab:|bitbucket:|ssh:|[\w-]+\/[\w.-]+(#|$
 const TEST = 'names, Services, volumes, PodDisruptionBudgets and start order stay the same';
 
 const TEST_OUTDIR = `// Importing main.ts synthesizes the app. In a test, that must not overwrite dist/.
+// With this directory, a CoreDnsPatch does not write its files either.
 process.env.CDK8S_OUTDIR = 'node_modules/.cache/test-dist';
 `;
 

@@ -1,17 +1,13 @@
-import { LAST_APPLIED } from './filled-in';
+import { isLive, lastApplied } from '../../model/objects/live-objects';
 import { needsTwoClusterIps } from '../../model/objects/network/services';
-import { type Json, isMap, list, map, text } from '../../model/values/json';
+import { type Json, isMap, list, map } from '../../model/values/json';
+
+export { isLive, lastApplied };
 
 type FieldsToKeep = Record<string, any>;
 
 /** The annotation that `kubectl rollout restart` sets. It is not in the manifests, and an apply leaves it in place. */
 const RESTARTED = 'kubectl.kubernetes.io/restartedAt';
-
-/** Whether the object was read from a cluster. */
-export function isLive(object: Json): boolean {
-  const { uid, resourceVersion, managedFields } = map(object?.metadata);
-  return Boolean(uid ?? resourceVersion ?? managedFields);
-}
 
 /**
  * Adds to a new manifest the fields of the live object that an apply leaves in place, because other clients set them.
@@ -63,15 +59,6 @@ function nodePortIn(service: Json, port: Json): unknown {
   const protocolOf = (each: Json) => each?.protocol || 'TCP';
   const isSamePort = (other: Json) => other?.port === port?.port && protocolOf(other) === protocolOf(port);
   return list(map(service.spec).ports).find(isSamePort)?.nodePort;
-}
-
-export function lastApplied(live: Json): FieldsToKeep | undefined {
-  try {
-    const applied = JSON.parse(text(map(live.metadata.annotations)[LAST_APPLIED]) ?? 'null');
-    return applied === null ? undefined : map(applied);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Fields with mutually exclusive members, such as a probe's `exec` and `httpGet`. They are replaced, not merged. */

@@ -1,4 +1,4 @@
-import { foreignKeys, reportForeignDnsKeys } from './foreign-dns-keys';
+import { reportForeignDnsKeys } from './foreign-dns-keys';
 import { reportLiveConflicts } from './shared-custom';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import type { Corefile, ServerBlock } from '../../model/corefile/cst';
@@ -8,6 +8,7 @@ import { blockZones, directives } from '../../model/corefile/server-block';
 import { startProblems } from '../../model/corefile/start-problem';
 import { covers, keyAddress, keyZone } from '../../model/corefile/zone';
 import { OUTLIVES_APP } from '../../model/identity/labels';
+import { foreignKeys } from '../../model/objects/hosts/foreign-keys';
 import { HELM_CONDITION, keepCommand } from '../../model/objects/helm-policy';
 import {
   HAND_OVER_STEPS,

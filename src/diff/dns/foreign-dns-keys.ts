@@ -1,42 +1,25 @@
 // The objects that configure the cluster's DNS are shared, so a manifest that lacks a key of the live object may remove
 // what someone else needs.
-import { type LiveKey, liveKeys } from './live-keys';
-import type { AppliedBy } from '../../check/engine/settings/applied-by';
-import { isZoneOfServices } from '../../model/corefile/own-cache-lines';
-import { parse } from '../../model/corefile/parse';
-import { blockZones, directives } from '../../model/corefile/server-block';
 import {
   HAND_OVER_STEPS,
-  corefileRole,
   hasPatchAnnotations,
-  isCustomDns,
   isDnsChartConfig,
   isDnsConfig,
   isDnsOperator,
 } from '../../model/objects/hosts/cluster-dns-config';
-import { type FieldPath, type Json, map, text } from '../../model/values/json';
+import { fieldOf, foreignKeys, replacedValues } from '../../model/objects/hosts/foreign-keys';
+import type { LiveKey } from '../../model/objects/hosts/live-keys';
+import type { FieldPath, Json } from '../../model/values/json';
 import { hazard, ofWholeObject } from '../changes/change';
 import { objectField } from '../changes/field';
 import { isLive } from '../changes/kept';
 import { listed } from '../changes/review-entry';
-import { parsedValues } from '../manifests/helm-values';
-import type { Pair } from '../manifests/pairs';
 import type { Renderings } from '../manifests/renderings';
 import type { Results } from '../results/results';
 
 const WAY_OUT =
   'apply only a patch; for a CoreDnsPatch, set ownsConfiguration: false, ' +
   `after keeping the object from being pruned as described in ${HAND_OVER_STEPS}`;
-
-/** The keys of a live object that the manifest lacks, and that are not its own earlier ones. */
-export function foreignKeys({ old, next }: Pair, appliedBy: AppliedBy | undefined): LiveKey[] {
-  if (!isLive(old) || next === undefined) return [];
-  // A whole ConfigMap that the user maintains may drop its own keys. A CoreDnsPatch has only ever written server blocks.
-  const isOfPatch = hasPatchAnnotations(next);
-  const isOwn = ({ key, isOfSameManifest }: LiveKey): boolean =>
-    isOfSameManifest && (!isOfPatch || isBlockOfPatch(old, key));
-  return liveKeys(old, next, fieldOf(next), appliedBy).filter((each) => !isOwn(each));
-}
 
 /** Reports the keys of others that an apply removes. It also looks at manifests that otherwise equal the live object. */
 export function reportForeignDnsKeys({ paired, settings }: Renderings, results: Results): void {
@@ -64,23 +47,4 @@ function reviewUnknown(next: Json, keys: readonly LiveKey[], results: Results): 
     `the live object also has ${listed(names, 3)}, and does not show whether an apply removes that; ` +
     'fetch it with --show-managed-fields';
   results.addReviewEntries(next, [{ topic: 'network', field: objectField(next), message }]);
-}
-
-function fieldOf(object: Json): string {
-  return isDnsOperator(object) ? 'spec' : 'data';
-}
-
-function isBlockOfPatch(configMap: Json, key: string): boolean {
-  if (!isCustomDns(configMap) || corefileRole(configMap, key) !== 'server') return false;
-  const { blocks } = parse(text(configMap.data[key]) ?? '');
-  const [block] = blocks;
-  return blocks.length === 1 && directives(block, 'kubernetes').length > 0 && blockZones(block).every(isZoneOfServices);
-}
-
-/** The values are one string, so every kind of apply replaces them all. */
-function replacedValues(live: Json, next: Json): string[] {
-  const [before, after] = [live, next].map(
-    ({ spec }) => new Set(Object.keys(map(parsedValues(text(spec?.valuesContent) ?? '')))),
-  );
-  return [...before.difference(after)];
 }

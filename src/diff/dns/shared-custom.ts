@@ -1,4 +1,4 @@
-import { foreignKeys } from './foreign-dns-keys';
+import { foreignKeys } from '../../model/objects/hosts/foreign-keys';
 import { isClusterDns, isCustomDns } from '../../model/objects/hosts/cluster-dns-config';
 import { map } from '../../model/values/json';
 import { corefileCacheInOverride } from '../../rules/dns/corefile-cache-in-override';

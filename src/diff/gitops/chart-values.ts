@@ -1,6 +1,6 @@
 // The values of a Helm release. They may hold passwords, so only the keys called `enabled` are read, and only as true or false.
 import { type FieldPath, isMap } from '../../model/values/json';
-import { parsedValues } from '../manifests/helm-values';
+import { parsedValues } from '../../model/yaml/helm-values';
 
 /** One of the places from which a release gets its values. */
 export interface ValueSource {

@@ -18,6 +18,8 @@ export interface Current {
   readonly immutable: boolean;
   /** Set if the ConfigMap was read from a cluster, rather than written by hand or by a synth. */
   readonly isFetched?: boolean;
+  /** The other objects that were saved with the ConfigMap, such as `coredns-custom`. */
+  readonly savedBeside?: readonly object[];
 }
 
 /** Why an input is neither a Corefile nor a ConfigMap with one. */
@@ -118,7 +120,10 @@ export function fromConfigMap(text: string): Current | Unusable {
   if (objects.length === 0) return unusable('the YAML contains no object');
   if (objects.length === 1) return fromObject(objects[0]);
   const holding = objects.filter(({ kind, data }) => kind === 'ConfigMap' && isMap(data) && KEY in data);
-  if (holding.length === 1) return fromObject(holding[0]);
+  if (holding.length === 1) {
+    const read = fromObject(holding[0]);
+    return 'unusable' in read ? read : { ...read, savedBeside: objects.filter((object) => object !== holding[0]) };
+  }
   const names = holding
     .map(({ metadata }) => (isMap(metadata) ? metadata.name : undefined) ?? 'one without a name')
     .join(', ');

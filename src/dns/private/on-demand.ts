@@ -5,6 +5,7 @@ import type * as DnsAnswer from '../advice/answer';
 import type * as CompleteDns from '../advice/complete';
 import type * as CurrentDns from '../advice/current';
 import type * as DnsDelivery from '../advice/deliver';
+import type * as ForeignFiles from '../advice/foreign-files';
 
 // Most apps only declare workloads, and loading modules is a large part of a small synth. The public classes therefore
 // load these modules, and the YAML library behind them, when they are first used.
@@ -15,3 +16,4 @@ export const dnsOwner = (): typeof DnsOwner => require('./ownership');
 export const dnsAdvice = (): typeof DnsAdvice => require('../advice/advise');
 export const dnsAnswer = (): typeof DnsAnswer => require('../advice/answer');
 export const dnsDelivery = (): typeof DnsDelivery => require('../advice/deliver');
+export const foreignFiles = (): typeof ForeignFiles => require('../advice/foreign-files');

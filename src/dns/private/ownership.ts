@@ -1,7 +1,9 @@
 // No default is safe: rendering the object can remove what others have written, and dropping it lets a prune delete it.
 import type { IConstruct } from 'constructs';
 import { hasKeepPolicy } from '../../model/objects/helm-policy';
-import { HAND_OVER_STEPS } from '../../model/objects/hosts/cluster-dns-config';
+import { HAND_OVER_STEPS, isDnsChartConfig } from '../../model/objects/hosts/cluster-dns-config';
+import { fieldOf, foreignKeys, replacedValues } from '../../model/objects/hosts/foreign-keys';
+import type { Json } from '../../model/values/json';
 import { writesHelmChart } from '../../workload/stages/helm-chart';
 import type { Advice, AdviceRefusal, ConfigMapEdit, Situation } from '../advice/advice';
 import { isPatchedInValues, withEarlierPatches } from '../advice/complete';
@@ -38,6 +40,39 @@ export function unknownOwnerRefusals(
         `otherwise write false and call ${writeFiles}, but if your manifests hold such an object today, first keep it from being pruned as described in ${HAND_OVER_STEPS}`,
     },
   ];
+}
+
+/**
+ * Refuses the object of an app that calls itself the only owner, if the saved one has keys of others that an apply deletes.
+ *
+ * @param saved the objects that were saved with the Corefile
+ */
+export function foreignKeyRefusals(saved: readonly Json[], rendered: Json): AdviceRefusal[] {
+  const old = saved.find(({ kind, metadata }) => kind === rendered.kind && metadata?.name === rendered.metadata.name);
+  if (old === undefined) return [];
+  const { removed, unknown } = keysAtStake(old, rendered);
+  if (removed.length + unknown.length === 0) return [];
+  const keys = [...removed, ...unknown].map((key) => JSON.stringify(key)).join(', ');
+  const outcome = removed.length > 0 ? 'deletes' : 'may delete';
+  const toFindOut = removed.length > 0 ? '' : '; to learn whether it stays, save the object with --show-managed-fields';
+  return [
+    {
+      code: 'foreign-key',
+      where: 'ownsConfiguration',
+      message: `in the saved file, ${titleOf(rendered)} also has ${keys}, and applying the chart ${outcome} that`,
+      fix:
+        `write false and call writeFiles(), but if your manifests hold the object today, first keep it from being pruned as described in ${HAND_OVER_STEPS}; ` +
+        `if it is meant to go, delete it from the saved file${toFindOut}`,
+    },
+  ];
+}
+
+function keysAtStake(old: Json, next: Json): Record<'removed' | 'unknown', string[]> {
+  if (isDnsChartConfig(next)) return { removed: replacedValues(old, next), unknown: [] };
+  const keys = foreignKeys({ old, next }, undefined);
+  const withFate = (wanted: string): string[] => keys.filter(({ fate }) => fate === wanted).map(({ key }) => key);
+  // The API server fills in many fields of the DNS operator's object, and none of them is a key of others.
+  return { removed: withFate('removed'), unknown: fieldOf(next) === 'data' ? withFate('unknown') : [] };
 }
 
 /** The change, and the earlier patches that are lost if their objects silently leave the manifests. */

@@ -1,10 +1,11 @@
 // The files of `CoreDnsPatch.writeFiles()`.
-import { existsSync } from 'fs';
-import { join, resolve } from 'path';
+import { tmpdir } from 'os';
+import { join, relative, resolve, sep } from 'path';
 import { App } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { clusterOf } from './dns-question';
-import { isWithin, readText, writeAll } from '../../io/files';
+import { foreignFiles } from './on-demand';
+import { isWithin, readTextIfFile, writeAll } from '../../io/files';
 import { isInApp } from '../../workload/stages/in-tree';
 import type { Rendered } from '../advice/delivery/rendered';
 
@@ -43,10 +44,11 @@ export class WrittenFiles {
     const paths = files.map(({ fileName }) => join(folder, fileName));
     this.requireOutsideOutput(folder);
     for (const path of paths) this.requireUnclaimed(path);
-    for (const path of paths.filter((each) => !this.earlier.has(each))) {
-      this.earlier.set(path, existsSync(path) ? readText(path) : undefined);
+    this.requireOurs(folder, files);
+    if (files.length > 0 && !isSparedByTests(folder)) {
+      for (const path of paths) this.earlier.getOrInsertComputed(path, readTextIfFile);
+      writeAll(folder, files);
     }
-    if (files.length > 0) writeAll(folder, files);
     for (const path of paths) writers.set(resolve(path), this);
     this.folders.set(folder, files);
     return paths;
@@ -61,7 +63,7 @@ export class WrittenFiles {
   public takeChanged(): ChangedFile[] {
     const changed = [...this.folders]
       .flatMap(([folder, files]) => files.map((file) => ({ path: join(folder, file.fileName), file })))
-      .filter(({ path, file }) => this.earlier.get(path) !== file.text);
+      .filter(({ path, file }) => this.earlier.has(path) && this.earlier.get(path) !== file.text);
     for (const { path, file } of changed) this.earlier.set(path, file.text);
     return changed;
   }
@@ -72,6 +74,12 @@ export class WrittenFiles {
     throw new Error(
       `${folder} is inside the output directory ${outdir}: files there are applied as Kubernetes objects, and a patch is not a Kubernetes object; choose a directory outside it`,
     );
+  }
+
+  private requireOurs(folder: string, files: readonly Rendered[]): void {
+    const foreign = foreignFiles().foreignFile(files, (fileName) => readTextIfFile(join(folder, fileName)));
+    if (foreign === undefined) return;
+    throw new Error(`[${this.patch.node.path}] ${join(folder, foreign.fileName)} ${foreign.message}; ${foreign.fix}`);
   }
 
   private requireUnclaimed(path: string): void {
@@ -95,6 +103,21 @@ export class WrittenFiles {
     const isSameOutput = resolve(App.of(patch).outdir) === resolve(App.of(this.patch).outdir);
     return clusterOf(patch) !== clusterOf(this.patch) || (!isSameOutput && fingerprint !== this.fingerprint);
   }
+}
+
+/**
+ * The tests of an app of `init` import its program, and send the manifests into `node_modules`. If they rewrote the
+ * files of the project, the next synth would not say that those have changed.
+ */
+function isSparedByTests(folder: string): boolean {
+  const isThrowaway = (path: string): boolean => relative('.', path).split(sep).includes('node_modules');
+  const { CDK8S_OUTDIR: outdir } = process.env;
+  return Boolean(outdir && isThrowaway(outdir)) && !isThrowaway(folder) && !isTemporary(folder);
+}
+
+/** A test may write to a temporary directory on purpose, and the project itself may be in one. */
+function isTemporary(folder: string): boolean {
+  return isWithin(tmpdir(), folder) && !isWithin('.', folder);
 }
 
 /**

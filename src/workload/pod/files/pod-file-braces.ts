@@ -4,6 +4,7 @@ import { differsByTypo } from '../../../text/nearest';
 import type { DeclarationProblem } from '../../stages/problem';
 
 const WARNING = { severity: 'warning', acknowledgeable: true } as const;
+const WORD_IN_BRACES = /^\{[^{}\s]+\}$/;
 
 /**
  * Reports words in braces that `addPodFile()` may treat differently from what the user means.
@@ -15,6 +16,8 @@ export function braceProblems(
   templates: readonly string[],
   literals: readonly string[] | undefined,
 ): DeclarationProblem[] {
+  const ineffective = (literals ?? []).filter((entry) => !WORD_IN_BRACES.test(entry));
+  if (ineffective.length > 0) return [withoutBraces(field, ineffective)];
   const typos = mistypedPlaceholders(templates.join('\n'), differsByTypo);
   const ofTypos = [...typos]
     .filter(([text]) => !literals?.includes(text))
@@ -28,6 +31,14 @@ export function braceProblems(
   // A user who has stated literals, even none, has looked at the braces.
   const ordinary = literals ? [] : ordinaryPlaceholders(templates.join('\n'));
   return ordinary.length === 0 ? ofTypos : [...ofTypos, undecided(field, ordinary)];
+}
+
+function withoutBraces(field: string, entries: readonly string[]): DeclarationProblem {
+  return {
+    field: `${field}.literals`,
+    message: `only a word in braces is kept for the program, so listing ${entries.map((entry) => JSON.stringify(entry)).join(', ')} has no effect`,
+    fix: "write one word for each entry, with its braces, as in literals: ['{host}']",
+  };
 }
 
 function undecided(field: string, words: readonly string[]): DeclarationProblem {

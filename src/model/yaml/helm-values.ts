@@ -1,5 +1,5 @@
-import { Unreadable } from '../../model/yaml/input-problem';
-import { readDocument } from '../../model/yaml/read-document';
+import { Unreadable } from './input-problem';
+import { readDocument } from './read-document';
 
 export function parsedValues(yaml: string): unknown {
   try {

@@ -1,8 +1,10 @@
 // What an apply does to the keys that only the live object has. The runs are in e2e/workload/gitops/dns-owners.
-import type { AppliedBy } from '../../check/engine/settings/applied-by';
-import { isMergedByFlux } from '../../model/objects/hosts/cluster-dns-config';
-import { type Json, isMap, list, map } from '../../model/values/json';
-import { lastApplied } from '../changes/kept';
+import { isMergedByFlux } from './cluster-dns-config';
+import { type Json, isMap, list, map } from '../../values/json';
+import { lastApplied } from '../live-objects';
+
+/** The tool that applies the manifests. */
+export type AppliedBy = keyof typeof MANAGERS;
 
 /** `unknown` means that the live object was fetched without its managedFields. */
 export type KeyFate = 'removed' | 'stays' | 'unknown';
@@ -15,7 +17,7 @@ export interface LiveKey {
 }
 
 /** Each tool applies everybody's objects under one name, so an apply removes what another app has applied. */
-const MANAGERS: Readonly<Record<AppliedBy, string>> = {
+const MANAGERS = {
   'kubectl': 'kubectl',
   'argo-cd': 'argocd-controller',
   'flux': 'kustomize-controller',
