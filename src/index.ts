@@ -44,6 +44,7 @@ export * from './workload/fast-app/fast-app';
 export * from './workload/snapshots/identity-snapshot';
 export * from './workload/defaults/image-list';
 export * from './workload/jobs/job-options';
+export * from './workload/stateful-set/keep';
 export * from './workload/identity/members';
 export * from './workload/identity/peers';
 export * from './workload/defaults/platform-defaults';

@@ -82,6 +82,9 @@ export const OF_THE_DECLARATION: ReadonlyArray<
   ],
   ['client-group-ports', 'error', true, 'each entry of `clientGroups` lists its `ports`'],
   ['mesh-unstated', 'warning', true, 'a NetworkPolicy states `mesh` if its pods ask for the proxy of Linkerd'],
+  ['keep-missing', 'error or warning', true, 'a Namespace or a mounted PVC with lasting data has `Keep.annotations()`'],
+  ['keep-disposable', 'warning', true, 'a Namespace whose workloads all delete their PVCs is not kept'],
+  ['service-public', 'error', true, 'a LoadBalancer has `sourceRanges`, or is internal'],
   ['job-before-source', 'warning', true, 'no ConfigMap or Secret that a Job of `addJob()` reads depends on that Job'],
   [
     'pod-file-literals',

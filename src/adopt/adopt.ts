@@ -16,7 +16,7 @@ import { RECREATE, strategyOf } from '../model/objects/disruption/update-order';
 import { append } from '../model/values/collections';
 import { type Json, map } from '../model/values/json';
 import type { Finding } from '../rules/finding';
-import type { Target } from '../rules/rule';
+import { KEEP_MISSING, type Target } from '../rules/rule';
 import { IdentitySnapshot } from '../workload/snapshots/identity-snapshot';
 import { verdictOn } from '../workload/stages/stages';
 import { StatefulWorkload } from '../workload/stateful-workload';
@@ -54,7 +54,7 @@ export class AdoptionError extends Error {
 
 /**
  * Generates the program for the input objects in three passes. The first uses only props, and the fields that it fails
- * to render become JSON patches. The second collects the findings to acknowledge. The third produces the final code,
+ * to render become JSON patches. The second collects the objects to keep and the findings to acknowledge. The third produces the final code,
  * which is run and compared with the input.
  *
  * @throws AdoptionError
@@ -71,21 +71,26 @@ export function adopt(input: readonly Json[], options: AdoptOptions): Adoption {
     new Program(declareChart(objects, families, amendments, clusterOf(target)), chartName);
 
   const findings = new Map<Json, Finding[]>();
+  const kept = new Set<Json>();
   const draft = new Map(
-    render(write({ patches: new Map(), findings })).objects.map((object) => [keyOf(object), object]),
+    render(write({ patches: new Map(), findings, kept })).objects.map((object) => [keyOf(object), object]),
   );
   const patches = new Map(
     families.flatMap(objectsOf).map((object) => [object, missingFrom(draft.get(keyOf(object)), object)]),
   );
 
-  const patched = render(write({ patches, findings }));
-  for (const { holder, finding } of [...findingsOf(patched.objects, target), ...declarationFindings(patched.chart)]) {
+  const patched = render(write({ patches, findings, kept }));
+  // Most inputs have neither kind, and are spared a run of the rules.
+  const mayHoldData = objects.some(({ kind }) => kind === 'Namespace' || kind === 'PersistentVolumeClaim');
+  for (const key of mayHoldData ? unkeptObjects(patched.chart) : []) kept.add(byKey.get(key));
+  const complete = kept.size === 0 ? patched : render(write({ patches, findings, kept }));
+  for (const { holder, finding } of [...findingsOf(complete.objects, target), ...declarationFindings(complete.chart)]) {
     const object = byKey.get(holder);
     append(findings, object, finding);
     if (!isStatefulSet(object)) acknowledge(object, finding.ruleId);
   }
 
-  const program = write({ patches, findings }).formatted();
+  const program = write({ patches, findings, kept }).formatted();
   const chart = rendering(() => program.run());
   const manifests = load({ file: chartName, text: rendering(() => App.of(chart).synthYaml()) }).objects.map(
     ({ object }) => object,
@@ -136,16 +141,27 @@ function rendering<T>(step: () => T): T {
   }
 }
 
-/** The acknowledgeable errors and warnings of a synth, including those about props that no manifest shows. */
-function declarationFindings(chart: Chart): HeldFinding[] {
+/** What a synth finds for each workload of a chart. */
+function findingsOfSynth(chart: Chart): HeldFinding[] {
   const workloads = chart.node.children.filter((child) => child instanceof StatefulWorkload);
   const { findings } = verdictOn(chart.node.root, workloads);
   return workloads.flatMap((workload) =>
-    findings
-      .get(workload)!
-      .filter(({ acknowledgeable, severity }) => acknowledgeable && severity !== 'info')
-      .map((finding) => ({ finding, holder: keyOf(workload.statefulSet) })),
+    findings.get(workload)!.map((finding) => ({ finding, holder: keyOf(workload.statefulSet) })),
   );
+}
+
+/** The acknowledgeable errors and warnings of a synth, including those about props that no manifest shows. */
+function declarationFindings(chart: Chart): HeldFinding[] {
+  return findingsOfSynth(chart).filter(({ finding }) => finding.acknowledgeable && finding.severity !== 'info');
+}
+
+/** The keys of the objects that hold the data of a workload, and that a tool would delete with the app. */
+function unkeptObjects(chart: Chart): string[] {
+  return findingsOfSynth(chart)
+    .filter(({ finding }) => finding.ruleId === KEEP_MISSING)
+    .map(({ finding: { apiVersion, kind, namespace, name } }) =>
+      keyOf({ apiVersion, kind, metadata: { namespace, name } }),
+    );
 }
 
 /**

@@ -27,7 +27,7 @@ export function becomesServerSide(rendered: Json, original: Json): boolean {
   return before !== after;
 }
 
-/** Whether a workload has added the annotations that keep its Namespace or a mounted PVC from being pruned. */
+/** Whether the program has added the annotations that keep a Namespace or a mounted PVC from being pruned. */
 export function becomesKept(rendered: Json, original: Json): boolean {
   if (original.kind !== 'Namespace' && original.kind !== 'PersistentVolumeClaim') return false;
   const [before, after] = [original, rendered].map(({ metadata }) => map(metadata.annotations));

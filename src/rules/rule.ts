@@ -230,6 +230,14 @@ export const GROWTH_AUTOSCALED = 'claim-growth-autoscaled';
 /** A NetworkPolicy lacks `mesh`, although its pods ask for the proxy of Linkerd. */
 export const MESH_UNSTATED = 'mesh-unstated';
 
+/** A Namespace or a PVC with the data of a workload lacks the annotations that keep it. */
+export const KEEP_MISSING = 'keep-missing';
+/** A Namespace is kept, although its workloads delete their PVCs. */
+export const KEEP_DISPOSABLE = 'keep-disposable';
+
+/** Nothing says who may connect to a load balancer. */
+export const SERVICE_PUBLIC = 'service-public';
+
 /** A JSON patch has moved a workload out of the zones of a `CoreDnsPatch`. */
 export const DNS_ZONE_MISSED = 'dns-zone-missed';
 
@@ -287,6 +295,9 @@ export const OF_DECLARATIONS: readonly string[] = [
   CLIENT_SELECTOR_REPLACED,
   CLIENT_GROUP_PORTS,
   MESH_UNSTATED,
+  KEEP_MISSING,
+  KEEP_DISPOSABLE,
+  SERVICE_PUBLIC,
   JOB_BEFORE_SOURCE,
   SELF_SHELL_UNEXPANDED,
   SELF_UNEXPANDED,

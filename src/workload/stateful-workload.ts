@@ -15,6 +15,8 @@ import { asPlusContext } from './pod/security-context';
 import { acceptedProps } from './props/accepted-props';
 import {
   ClientServiceOptions,
+  ExposeViaIngressOptions,
+  ExposeViaServiceOptions,
   ExternalServicesOptions,
   PeerNetworkPolicyOptions,
   PeerServicesOptions,
@@ -199,9 +201,10 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * Restores the PVCs of individual pods, each from its own VolumeSnapshot.
    *
    * These PVCs are rendered before the StatefulSet, which then uses them. A PVC that already exists is never restored
-   * again.
+   * again. While the call is there, an init container keeps these pods from starting on an empty volume, so removing
+   * the call restarts the pods.
    *
-   * Read docs/guides/recovery.md#restore-from-volume-snapshots first. Flux applies the StatefulSet before the PVCs, and
+   * Read docs/guides/recovery.md#restore-from-volume-snapshots first. Flux needs `startPods: false`, and
    * `kubectl apply --prune` deletes the PVCs when you remove this call.
    *
    * @param claim name of a volume claim template that you have already declared; `data` for a server class
@@ -341,7 +344,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param options the ports, type and name (`<statefulset>-client` by default)
    * @see StatefulWorkload.addClientService
    */
-  public exposeViaService(options: kplus.DeploymentExposeViaServiceOptions = {}): kplus.Service {
+  public exposeViaService(options: ExposeViaServiceOptions = {}): kplus.Service {
     return this._internals.services.expose(copyInput(options));
   }
 
@@ -352,7 +355,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @param path path of the requests, for example `/`
    * @param options options of `exposeViaService()`, the type of the path, and an existing Ingress to extend
    */
-  public exposeViaIngress(path: string, options: kplus.ExposeDeploymentViaIngressOptions = {}): kplus.Ingress {
+  public exposeViaIngress(path: string, options: ExposeViaIngressOptions = {}): kplus.Ingress {
     return this._internals.services.expose(copyInput(options)).exposeViaIngress(path, options);
   }
 

@@ -522,6 +522,7 @@ test.each([
       0,
       expect.stringContaining('when the app is removed:\n  Namespace prod\n  PersistentVolumeClaim prod/shared\n'),
     ]);
+    expect(out.match(/annotations: Keep\.annotations\(/g)).toHaveLength(2);
     const kept = rendered(out).filter(({ kind }) => kind === 'Namespace' || kind === 'PersistentVolumeClaim');
     expect(kept.map(({ metadata }) => metadata.annotations['argocd.argoproj.io/sync-options'])).toEqual([
       options,
@@ -529,6 +530,20 @@ test.each([
     ]);
   },
 );
+
+test.each([
+  [undefined, "db.acknowledge('service-public', 'already so when adopted');"],
+  [['203.0.113.0/24'], "sourceRanges: ['203.0.113.0/24']"],
+])('adopt keeps a LoadBalancer with the source ranges %j as it is', async (loadBalancerSourceRanges, line) => {
+  const { status, out } = await adopt(({ set, container, objects }) => {
+    const ports = [{ port: container.ports[0].containerPort }];
+    const spec = { type: 'LoadBalancer', selector: set.spec.selector.matchLabels, ports, loadBalancerSourceRanges };
+    objects.push({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'outside', namespace: 'prod' }, spec });
+  });
+  expect([status, out]).toEqual([0, expect.stringContaining(line)]);
+  const service = rendered(out).find(({ metadata }) => metadata.name === 'outside');
+  expect(service.spec.loadBalancerSourceRanges).toEqual(loadBalancerSourceRanges);
+});
 
 test('adopt keeps the annotation for a port with both TCP and UDP, and says so', async () => {
   const { status, out, err } = await adopt(({ container }) => {

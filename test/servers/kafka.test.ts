@@ -22,7 +22,7 @@ const EVERYTHING = {
   tls: Tls.fromIssuer('ca'),
   metrics: Metrics.podMonitor(),
   rackFromZone: true,
-  external: { host: 'kafka-{ordinal}.example.com' },
+  external: { host: 'kafka-{ordinal}.example.com', sourceRanges: ['203.0.113.0/24'] },
 };
 const OPEN = { credentials: Credentials.none('a test') };
 const hazards = (old: { yaml: string }, now: { yaml: string }) =>

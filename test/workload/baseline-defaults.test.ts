@@ -1,6 +1,6 @@
 import { Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { PlatformDefaults, PodDefaults, StatefulWorkload, type StatefulWorkloadProps } from '../../src';
+import { Keep, PlatformDefaults, PodDefaults, StatefulWorkload, type StatefulWorkloadProps } from '../../src';
 import { chart, mistakes, pod, set } from '../support';
 
 function web(scope: Chart, props: StatefulWorkloadProps = {}, image = 'nginx:1.29'): StatefulWorkload {
@@ -60,7 +60,11 @@ describe('PodDefaults.baseline()', () => {
   ])('gets these findings in a namespace that enforces %s: %j', (level, ids) => {
     const scope = chart();
     new kplus.Namespace(scope, 'prod', {
-      metadata: { name: 'prod', labels: { 'pod-security.kubernetes.io/enforce': level } },
+      metadata: {
+        name: 'prod',
+        labels: { 'pod-security.kubernetes.io/enforce': level },
+        annotations: Keep.annotations(),
+      },
     });
     expect(mistakes(withClaim(web(scope))).map(({ ruleId }) => ruleId)).toEqual(ids);
   });

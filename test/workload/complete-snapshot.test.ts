@@ -11,6 +11,7 @@ import {
   DnsPlatform,
   DnsScope,
   IdentitySnapshot,
+  Keep,
   ManifestDiff,
   Members,
   StatefulWorkload,
@@ -266,7 +267,7 @@ describe('the complete identity snapshot compared with diff', () => {
   function quorum(): Json[] {
     const { chart: scope, workload, container } = db({ members: Members.quorum({ bootstrapTogether: true }) });
     const shared = new kplus.PersistentVolumeClaim(scope, 'shared', {
-      metadata: { name: 'shared' },
+      metadata: { name: 'shared', annotations: Keep.annotations() },
       storage: Size.gibibytes(5),
       accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_MANY],
     });

@@ -30,7 +30,9 @@ describe('the guard in a Helm chart', () => {
     const chart = grownPostgres(helmApp());
     const guarded = Object.values(rendered(chart)).filter(guardOf);
     expect(guarded.map(({ metadata }) => metadata.name)).toEqual(['data-db-0', 'data-db-1', 'db']);
-    expect(yaml(chart).replace(/^.*helm-guard: checked\{\{.*\n/gm, '')).toBe(yaml(grownPostgres(new App())));
+    expect(yaml(chart).replace(/^.*(helm-guard: checked\{\{|dev\/rendered-claims: ).*\n/gm, '')).toBe(
+      yaml(grownPostgres(new App())),
+    );
   });
 
   test.each(['dist', 'other/templates'])('is not written into the directory %s of a chart', (outdir) => {
@@ -72,6 +74,17 @@ describe('the guard in a Helm chart', () => {
     expect(guard).toContain(
       '(dig `metadata` `labels` `helm.toolkit.fluxcd.io/namespace` `` .) | default $ownerNamespace',
     );
+  });
+
+  test("of the StatefulSet also checks the members' PVCs that the last release has rendered", () => {
+    const { workload } = db({}, new Chart(helmApp(), 'shop', { namespace: 'prod' }));
+    expect(guardOf(workload.statefulSet.toJson())).toContain(
+      'range compact (splitList ` ` (dig `metadata` `annotations` `cdk8s-stateful.dev/rendered-claims` `` .))',
+    );
+    const [, unkept] = workload.restoreClaims('data', { snapshot: 'snap-{ordinal}', ordinals: [0, 1, 2] });
+    unkept.addJsonPatch(JsonPatch.remove('/metadata/annotations/helm.sh~1resource-policy'));
+    const { annotations } = workload.statefulSet.toJson().metadata;
+    expect(annotations['cdk8s-stateful.dev/rendered-claims']).toBe('data-db-0 data-db-2');
   });
 
   test('causes no finding', () => {

@@ -1,6 +1,6 @@
 import { ApiObject, type Chart, JsonPatch, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { type JobOptions, PlatformDefaults, StatefulWorkload } from '../../src';
+import { type JobOptions, Keep, PlatformDefaults, StatefulWorkload } from '../../src';
 import { type WorkloadUnderTest, chart, db, mistakes, refusal } from '../support';
 
 const SETUP: JobOptions = { command: ['setup'] };
@@ -8,7 +8,7 @@ const ruleIdsOf = (workload: StatefulWorkload) => mistakes(workload).map(({ rule
 
 function restricted(scope: Chart): JobOptions {
   const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
-  new kplus.Namespace(scope, 'Namespace', { metadata: { name: 'prod', labels } });
+  new kplus.Namespace(scope, 'Namespace', { metadata: { name: 'prod', labels, annotations: Keep.annotations() } });
   return { securityContext: { user: 0, ensureNonRoot: false } };
 }
 

@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import {
   FastApp,
   type JobOptions,
+  Keep,
   PlatformDefaults,
   ProjectedSource,
   ProjectedVolume,
@@ -374,7 +375,11 @@ describe('a Job that mounts a PVC', () => {
   ])('of the app with the mode %s, which the members mount: %s, follows the member %s', (mode, isMounted, member) => {
     const made = db({ replicas: 1, ordinalsStart: 5 });
     const scope = mounting(made, 'files');
-    const props = { metadata: { name: 'files' }, storage: Size.gibibytes(1), accessModes: [mode] };
+    const props = {
+      metadata: { name: 'files', annotations: Keep.annotations() },
+      storage: Size.gibibytes(1),
+      accessModes: [mode],
+    };
     const claim = new kplus.PersistentVolumeClaim(scope, 'Claim', props);
     if (isMounted) made.container.mount('/files', kplus.Volume.fromPersistentVolumeClaim(scope, 'Volume', claim));
     expect(memberOf(scope)).toBe(member);

@@ -52,7 +52,7 @@ describe('addNetworkPolicy() in a service mesh', () => {
   test('does not open the port of the mesh to everyone for an external Service', () => {
     const { object } = workload(
       () => ({ mesh: ServiceMesh.LINKERD }),
-      (set) => set.addExternalServices({ port: 'sql', host: '{name}.example.com' }),
+      (set) => set.addExternalServices({ sourceRanges: ['0.0.0.0/0'], port: 'sql', host: '{name}.example.com' }),
     );
     expect(portsOf(object('NetworkPolicy').spec.ingress)).toEqual([undefined, [5432]]);
   });

@@ -65,8 +65,10 @@ describe('restoreClaims()', () => {
     });
   });
 
-  test('leaves the StatefulSet unchanged', () => {
-    expect(set(restored(ALL).chart)).toEqual(set(restored().chart));
+  test('adds only its guard to the StatefulSet', () => {
+    const guarded = set(restored(ALL).chart);
+    delete guarded.spec.template.spec.initContainers;
+    expect(guarded).toEqual(set(restored().chart));
   });
 
   test.each([
@@ -158,14 +160,18 @@ describe('diff for restoreClaims()', () => {
   const last = { snapshot: 'snap', ordinals: [2] };
 
   test('reports a hazard if the PVC of the restored pod already exists, but not for a new pod', () => {
-    expect(changes(restored(), restored(last))).toMatchObject([{ effect: 'hazard', ruleId: 'diff-claim-exists' }]);
+    expect(changes(restored(), restored(last))).toMatchObject([
+      { effect: 'hazard', ruleId: 'diff-claim-exists' },
+      { effect: 'rolling-restart' },
+    ]);
     expect(
       changes(restored(undefined, { replicas: 2 }), restored(last)).filter(({ effect }) => effect === 'hazard'),
     ).toEqual([]);
   });
 
-  test('reports one change when the restoreClaims() call is removed: kubectl apply --prune would delete the PVC', () => {
+  test('reports the restart when the restoreClaims() call is removed, and that kubectl apply --prune would delete the PVC', () => {
     expect(changes(restored(last), restored())).toMatchObject([
+      { effect: 'rolling-restart', path: 'spec.template.spec.initContainers' },
       {
         ruleId: 'diff-claim-removed',
         message: expect.stringContaining('Argo CD and Flux keep it, but kubectl apply --prune deletes it'),

@@ -57,11 +57,17 @@ describe('without a namespace', () => {
 });
 
 describe.each([kplus.ServiceType.LOAD_BALANCER, kplus.ServiceType.NODE_PORT])('a Service of type %s', (type) => {
+  const sourceRanges = type === kplus.ServiceType.LOAD_BALANCER ? ['203.0.113.0/24'] : undefined;
+
   test.each<[string, (workload: StatefulWorkload, listsPorts?: true) => unknown]>([
-    ['addClientService()', (workload, lists) => workload.addClientService({ type, ports: lists && ['sql'] })],
+    [
+      'addClientService()',
+      (workload, lists) => workload.addClientService({ type, sourceRanges, ports: lists && ['sql'] }),
+    ],
     [
       'exposeViaService()',
-      (workload, lists) => workload.exposeViaService({ serviceType: type, ports: lists && [{ port: 5432 }] }),
+      (workload, lists) =>
+        workload.exposeViaService({ serviceType: type, sourceRanges, ports: lists && [{ port: 5432 }] }),
     ],
   ])('from %s needs ports if the pods have several', (_, expose) => {
     const [unlisted, listed] = [db(), db()];

@@ -18,7 +18,8 @@ function queue(
   return rendered((chart) => {
     const workload = new StatefulWorkload(chart, 'queue', { replicas: 2, runAs: 1000, ...props });
     before?.(workload);
-    workload.addExternalServices({ host: HOST, port: 'outside', ...options });
+    const sourceRanges = options.nodePortBase === undefined ? ['0.0.0.0/0'] : undefined;
+    workload.addExternalServices({ host: HOST, port: 'outside', sourceRanges, ...options });
     workload.addContainer({
       image: 'queue:1',
       args: [workload.self(HOST)],

@@ -121,6 +121,7 @@ describe('Services for clients and network policies', () => {
     const { chart: scope, workload } = db({ members: Members.quorum({ bootstrapTogether: true }) });
     workload.addClientService({
       type: kplus.ServiceType.LOAD_BALANCER,
+      sourceRanges: ['203.0.113.0/24'],
       sticky: true,
       externalTrafficPolicy: ExternalTrafficPolicy.LOCAL,
       annotations: { a: 'b' },
@@ -129,6 +130,7 @@ describe('Services for clients and network policies', () => {
     expect(service.metadata.annotations).toEqual({ a: 'b' });
     expect(service.spec).toEqual({
       type: 'LoadBalancer',
+      loadBalancerSourceRanges: ['203.0.113.0/24'],
       sessionAffinity: 'ClientIP',
       externalTrafficPolicy: ExternalTrafficPolicy.LOCAL,
       selector: { 'app.kubernetes.io/name': 'db', 'app.kubernetes.io/instance': 'db' },

@@ -1,6 +1,6 @@
 import { type Chart, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { type ImageFacts, ManifestChecker, ManifestDiff, ServiceMesh, StatefulWorkload } from '../../src';
+import { type ImageFacts, Keep, ManifestChecker, ManifestDiff, ServiceMesh, StatefulWorkload } from '../../src';
 import { chart, db, mistakes, pod, refusal, ruleIds, yaml } from '../support';
 
 describe('the patches of extendContainer()', () => {
@@ -99,7 +99,9 @@ test.each([
   (ofPods, ofNamespace, mesh, ids) => {
     const inject = (value?: string) => (value === undefined ? undefined : { 'linkerd.io/inject': value });
     const { chart: scope, workload } = db({ podMetadata: { annotations: inject(ofPods) } });
-    new kplus.Namespace(scope, 'Namespace', { metadata: { name: 'prod', annotations: inject(ofNamespace) } });
+    new kplus.Namespace(scope, 'Namespace', {
+      metadata: { name: 'prod', annotations: Keep.annotations(inject(ofNamespace)) },
+    });
     workload.addNetworkPolicy({ mesh });
     expect(mistakes(workload).map(({ ruleId }) => ruleId)).toEqual(ids);
   },

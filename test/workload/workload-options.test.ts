@@ -349,6 +349,7 @@ describe('service options', () => {
     workload.addClientService({
       name: 'db-read',
       type: kplus.ServiceType.LOAD_BALANCER,
+      sourceRanges: ['203.0.113.0/24'],
       ports: ['sql'],
       sticky: true,
       loadBalancerClass: 'example.com/internal',
@@ -361,6 +362,7 @@ describe('service options', () => {
     expect(spec).toEqual({
       externalTrafficPolicy: ExternalTrafficPolicy.LOCAL,
       loadBalancerClass: 'example.com/internal',
+      loadBalancerSourceRanges: ['203.0.113.0/24'],
       ports: [{ appProtocol: 'example.com/sql', name: 'sql', port: 5432, protocol: 'TCP', targetPort: 'sql' }],
       selector: { 'app.kubernetes.io/instance': 'db', 'app.kubernetes.io/name': 'db' },
       sessionAffinity: 'ClientIP',

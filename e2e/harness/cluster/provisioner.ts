@@ -1,6 +1,7 @@
 import { rmSync } from 'fs';
 import { join } from 'path';
 import { isReleased, localVolume, PROVISIONER, wantedOn } from './local-volume';
+import { runTool } from '../build/cached-folder';
 import { User } from '../control-plane/access';
 import { ApiClient } from '../control-plane/api-client';
 import { isGone } from '../control-plane/api-error';
@@ -71,7 +72,17 @@ export class Provisioner {
     const path = join(this.folder, node, 'volumes', `pvc-${claim.metadata.uid}`);
     // Owned by root, like a new file system. A pod gets write access through `fsGroup`.
     newDisk(path);
+    if (claim.spec.dataSource?.kind === 'VolumeSnapshot') await this.fillFromSnapshot(claim, path);
     await this.client.create(localVolume(claim, node, path, reclaimPolicy));
+  }
+
+  /** There is no CSI driver, so the volume of the PVC with the snapshot's name stands in for the snapshot. */
+  private async fillFromSnapshot({ metadata, spec }: KubernetesObject, path: string): Promise<void> {
+    const { items } = await this.client.get(`/api/v1/namespaces/${metadata.namespace}/persistentvolumeclaims`);
+    const source = items.find((each: KubernetesObject) => each.metadata.name === spec.dataSource.name);
+    if (!source?.spec.volumeName) throw new Error(`there is no snapshot ${spec.dataSource.name}`);
+    const volume = await this.client.get(`/api/v1/persistentvolumes/${source.spec.volumeName}`);
+    runTool('cp', '--archive', `${volume.spec.local.path}/.`, path);
   }
 
   private async remove({ metadata: { name }, spec }: KubernetesObject): Promise<void> {

@@ -53,11 +53,12 @@ export function helm(version: HelmVersion, flags: string): Deployer {
 }
 
 /**
- * Argo CD or Flux, which waits until the app is healthy. Only one scenario at a time can use each.
+ * Argo CD or Flux. Only one scenario at a time can use each.
  *
  * @param apps the API path of the tool's Applications or Kustomizations
+ * @param waits whether to wait until the app is healthy, or only until the tool has tried to apply it
  */
-function controllerOf(id: string, apps: string): Deployer {
+function controllerOf(id: string, apps: string, waits = true): Deployer {
   const tool = TOOLS.find((each) => each.id === id)!;
   const sources = () => goSources(tool.program, tool.sources);
   return {
@@ -79,15 +80,17 @@ function controllerOf(id: string, apps: string): Deployer {
       const controller = await context.onHost(() => tool.start(hostOf(context), goBinary(tool.program), sources()));
       return async (objects) => {
         if (app) await app.commit(objects);
-        else app = await controller.create(namespace, objects, { variables: {} });
-        await app.whenHealthy();
+        else app = await controller.create(namespace, objects, waits ? { variables: {} } : undefined);
+        await (waits ? app.whenHealthy() : app.sync());
       };
     },
   };
 }
 
 export const ARGO_CD = controllerOf('argo-cd-3', '/apis/argoproj.io/v1alpha1/namespaces/argocd/applications');
-export const FLUX = controllerOf('flux', '/apis/kustomize.toolkit.fluxcd.io/v1/namespaces/flux-system/kustomizations');
+const KUSTOMIZATIONS = '/apis/kustomize.toolkit.fluxcd.io/v1/namespaces/flux-system/kustomizations';
+export const FLUX = controllerOf('flux', KUSTOMIZATIONS);
+export const FLUX_WITHOUT_WAITING = controllerOf('flux', KUSTOMIZATIONS, false);
 
 function runUntilEnd(context: Context): Run {
   const run = new Run();

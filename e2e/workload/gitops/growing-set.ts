@@ -4,7 +4,6 @@ import { App as CdkApp, Chart, Size, Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { App, Controller } from './controller';
 import { Fate, fate, uids } from './fate';
-import { namespace as namespaceObject } from './set-up';
 import { Credentials, Postgres, StatefulWorkload } from '../../../src';
 import { ApiError } from '../../harness/control-plane/api-error';
 import { ControlPlane } from '../../harness/control-plane/control-plane';
@@ -27,6 +26,7 @@ export interface Declared {
   readonly storageClassName?: string;
   /** Whether the first PVC comes from a snapshot. */
   readonly restored?: boolean;
+  readonly startPods?: boolean;
   /** Whether it is a `Postgres`, whose pods start together. Those of a plain workload start one after another. */
   readonly postgres?: boolean;
 }
@@ -45,9 +45,13 @@ export class GrowingSet {
   ) {}
 
   public async install(declared: Declared = {}): Promise<void> {
-    this.declared = declared;
-    if (declared.restored) await this.applyRestoredClaims();
+    // Flux would apply the StatefulSet before a restored PVC.
+    this.declared = { ...declared, startPods: !declared.restored };
     this.app = await this.controller.create(this.namespace, this.objects());
+    if (declared.restored) {
+      await this.app.whenApplied();
+      await this.commit({ startPods: true });
+    }
     await this.whenDone();
     if (declared.preventDeletion) await this.whenProtected();
   }
@@ -132,12 +136,6 @@ export class GrowingSet {
     await shell.succeed(commands.replaceAll('=orders', '=db'));
   }
 
-  /** The restored PVCs are applied by hand, because Flux would apply the StatefulSet before them. */
-  private async applyRestoredClaims(): Promise<void> {
-    await this.plane.apply([namespaceObject(this.namespace)]);
-    await this.runPage('recovery.md', 'claims-first');
-  }
-
   private async whenGone(claims: readonly string[]): Promise<void> {
     await waitFor(
       `the deleted PVCs of ${this.namespace} to be gone`,
@@ -175,7 +173,7 @@ export class GrowingSet {
 }
 
 function declare(chart: Chart, declared: Declared): void {
-  const { growTo, replicas = 2, preventDeletion, storageClassName, restored, postgres } = declared;
+  const { growTo, replicas = 2, preventDeletion, storageClassName, restored, startPods, postgres } = declared;
   const claim = { storage: Size.gibibytes(1), growTo: growTo ? Size.gibibytes(growTo) : undefined, storageClassName };
   const common = { replicas };
   if (postgres) {
@@ -190,5 +188,5 @@ function declare(chart: Chart, declared: Declared): void {
     readiness: kplus.Probe.fromTcpSocket({ port: 7000 }),
   });
   workload.claim('data', claim).mount(container, '/data');
-  if (restored) workload.restoreClaims('data', { snapshot: 'friday', ordinals: [0] });
+  if (restored) workload.restoreClaims('data', { snapshot: 'friday', ordinals: [0], startPods });
 }

@@ -10,6 +10,8 @@ import { PatchOperation, pointer } from '../patches';
 export interface Amendments {
   readonly patches: ReadonlyMap<Json, readonly PatchOperation[]>;
   readonly findings: ReadonlyMap<Json, readonly Finding[]>;
+  /** The Namespaces and PVCs that need the annotations of `Keep`. */
+  readonly kept: ReadonlySet<Json>;
 }
 
 /** Explanations of why a field needs a JSON patch although it has a prop, matched against the path of the patch. */

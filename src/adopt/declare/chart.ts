@@ -76,13 +76,22 @@ function chartClass(namespace: string | undefined, body: Code): TopLevelStatemen
   };
 }
 
-function declareObject(object: Json, { findings }: Amendments, shared: ChartContext, members: MemberNames): Code[] {
+function declareObject(
+  object: Json,
+  { findings, kept }: Amendments,
+  shared: ChartContext,
+  members: MemberNames,
+): Code[] {
   const { apiVersion, kind, metadata, ...body } = object;
   const id = shared.ids.take(kebabCase(withKind(metadata.name, kind)).replace(/config-config-map$/, 'config-map'));
   const props = {
     apiVersion,
     kind,
-    metadata: { ...metadata, namespace: shared.namespace ? undefined : metadata.namespace },
+    metadata: {
+      ...metadata,
+      namespace: shared.namespace ? undefined : metadata.namespace,
+      ...(kept.has(object) && { annotations: call(code`Keep.annotations`, metadata.annotations) }),
+    },
     ...members.inJson(body),
   };
   return [...onePerRule(findings.get(object)).map(todo), code`new ApiObject(this, ${id}, ${props});`];

@@ -33,6 +33,7 @@ export function clientOptions(service: Json, commonLabels: StringLabels, context
     headless: spec.clusterIP === 'None' || undefined,
     ...sharedOptions(service, commonLabels, context),
     sticky: spec.sessionAffinity === 'ClientIP' || undefined,
+    sourceRanges: spec.loadBalancerSourceRanges,
     loadBalancerClass: spec.loadBalancerClass,
     externalTrafficPolicy: spec.type && ownEnum('ExternalTrafficPolicy', spec.externalTrafficPolicy),
     ...clientPorts(service, context.set),

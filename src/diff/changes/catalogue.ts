@@ -258,6 +258,11 @@ export const CATALOGUE = {
     'a Namespace is removed, and its PVCs with it',
     `${CHANGES}#accept-the-removal-of-an-object`,
   ),
+  'diff-namespace-unkept': mayBeHazard(
+    'Namespace no longer kept',
+    'a Namespace loses the annotations that keep it and its PVCs from being deleted',
+    `${VOLUMES}#remove-an-app`,
+  ),
   'diff-password-regenerated': mayBeHazard(
     'Regenerated password',
     'External Secrets replaces the password of a running server',

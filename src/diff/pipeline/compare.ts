@@ -11,7 +11,7 @@ import { reviewStayingKeys } from '../apply/staying-keys';
 import { DUPLICATE, hazard, none, ofWholeObject, rejected } from '../changes/change';
 import { isSame } from '../changes/differences';
 import { renamedClaims } from '../claims/renamed-claims';
-import { reviewUnkeptNamespaces } from '../claims/unkept-namespaces';
+import { reportUnkeptNamespaces } from '../claims/unkept-namespaces';
 import { restartingTogether } from '../data/members';
 import { reportClusterDns } from '../dns/cluster-dns';
 import { reportRemovedCustomResources } from '../gitops/custom-resources';
@@ -85,6 +85,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportServerBackups(renderings, results);
   reportLeftoverClaims(renderings, results);
   reportRemovedNamespaces(renderings, results);
+  reportUnkeptNamespaces(renderings, results);
   reportRemovedVolumes(renderings, results);
   reportClusterDns(renderings, results);
   reportHelmKeeping(renderings, results);
@@ -99,7 +100,6 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reviewOverlappingRestarts(renderings, results);
   reviewMissingObjects(renderings, results);
   reviewDeletionProtection(renderings, results);
-  reviewUnkeptNamespaces(renderings, results);
   reportRemovedCustomResources(renderings, results);
   reviewUnrendered(renderings, results);
   reviewNoLongerApplied(renderings, results);

@@ -8,6 +8,7 @@ import { type Classification, hazard, inPlace, none, ofWholeObject } from '../ch
 import { filledIn } from '../changes/filled-in';
 import { nameOf } from '../changes/object-names';
 import { claimRemoved, claimRenamed } from '../claims/claim';
+import { reviewRemovedNamespace } from '../claims/unkept-namespaces';
 import type { Renderings } from '../manifests/renderings';
 import { judgeData } from '../pods/data-hazards';
 import type { Results } from '../results/results';
@@ -36,11 +37,9 @@ export function reportRenamedClaim(old: Json, next: Json, renderings: Renderings
   });
 }
 
-/** Reports the removed Namespaces that contain a StatefulSet or a PVC. */
-export function reportRemovedNamespaces(
-  { live, before, paired, kustomized, settings }: Renderings,
-  results: Results,
-): void {
+/** Reports the removed Namespaces. One that contains a StatefulSet or a PVC is a hazard. */
+export function reportRemovedNamespaces(renderings: Renderings, results: Results): void {
+  const { live, before, paired, kustomized, settings } = renderings;
   if (live) return;
   const inUse = new Set([
     ...before.all.sets.map(({ namespace }) => namespace),
@@ -51,7 +50,10 @@ export function reportRemovedNamespaces(
   for (const { old, next } of paired.others) {
     if (next !== undefined || old.kind !== 'Namespace' || remaining.has(builtNameOf(old))) continue;
     // A StatefulSet without a namespace may be applied to the removed Namespace.
-    if (!inUse.has(nameOf(old)) && !inUse.has('')) continue;
+    if (!inUse.has(nameOf(old)) && !inUse.has('')) {
+      reviewRemovedNamespace(old, renderings, results);
+      continue;
+    }
     const effect = effectOnNamespace(keepingOf([old], settings.appliedBy));
     results.add(
       old,

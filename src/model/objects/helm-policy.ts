@@ -9,6 +9,9 @@ export const HELM_POLICY_ANNOTATION = 'helm.sh/resource-policy';
 /** In a Helm chart, this annotation holds the template that checks the resource policy or the release of the live object. */
 export const HELM_GUARD_ANNOTATION = 'cdk8s-stateful.dev/helm-guard';
 
+/** On a StatefulSet: the members' PVCs that its release renders, so that the next release can guard those that leave. */
+export const RENDERED_CLAIMS_ANNOTATION = 'cdk8s-stateful.dev/rendered-claims';
+
 /** What a report may say about an object if it has not seen the annotations in the cluster. */
 export const HELM_CONDITION = `Helm keeps it only if the object in the cluster has the annotation ${HELM_POLICY_ANNOTATION}=keep`;
 

@@ -8,6 +8,11 @@ const KEEPS = {
   'kubectl': undefined,
 } as const;
 
+/** The key of the annotation that a tool reads, if it has one. */
+export function keepAnnotationOf(appliedBy: keyof typeof KEEPS): string | undefined {
+  return KEEPS[appliedBy]?.[0];
+}
+
 /** Whether an annotation protects the object from pruning. If `appliedBy` is unknown, any tool's annotation counts. */
 export function isKept(object: Json, appliedBy: keyof typeof KEEPS | undefined): boolean {
   const annotations = map(object.metadata?.annotations);

@@ -99,6 +99,11 @@ const CHAINS: readonly Chain[] = [
     follows: (cause, effect) => cause.path === `addClientService(${JSON.stringify(effect.name)}).ports`,
   },
   { cause: 'entry-without-value', effects: ['renders'] },
+  {
+    cause: 'keep-missing',
+    effects: ['protection-survives-prune'],
+    follows: (cause, effect) => cause.kind === effect.kind && cause.name === effect.name,
+  },
   // Services copy the ports of the containers, so they repeat any mistake in them.
   {
     cause: 'container-port-valid',

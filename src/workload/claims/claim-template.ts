@@ -196,6 +196,16 @@ export interface RestoreClaimsOptions {
    * All other pods, including pods that you add later, get their PVCs from the volume claim template.
    */
   readonly ordinals: number[];
+
+  /**
+   * Whether the restored pods start in the same deployment that creates their PVCs.
+   *
+   * Under Flux, which does not apply PVCs first, write `false`. The StatefulSet then has only the pods before the first
+   * restored one. Remove the option once the PVCs exist.
+   *
+   * @default true
+   */
+  readonly startPods?: boolean;
 }
 
 /** Whether Kubernetes deletes PVCs. */

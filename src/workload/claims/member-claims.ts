@@ -1,18 +1,31 @@
-import type { ApiObject } from 'cdk8s';
+import { type ApiObject, Lazy } from 'cdk8s';
 import type { IConstruct } from 'constructs';
+import { RestoringSet } from './restoring-set';
 import { GROWN_LABEL, OUTLIVES_APP, RESTORED_LABEL } from '../../model/identity/labels';
 import { claimName } from '../../model/identity/names';
+import { RENDERED_CLAIMS_ANNOTATION, hasKeepPolicy } from '../../model/objects/helm-policy';
+import type { Defaults } from '../defaults/scopes';
 import type { StatefulIdentity } from '../identity/stateful-identity';
-import { guardInHelmChart } from '../stages/helm-chart';
+import { currentManifest } from '../stages/current-manifest';
+import type { Declaration } from '../stages/declaration';
+import { guardInHelmChart, writesHelmChart } from '../stages/helm-chart';
+import { isBelow } from '../stages/in-tree';
 import type { ObjectFactory } from '../stages/plain-object';
 import type { DeclarationProblem } from '../stages/problem';
+import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import type * as kube from '../values/kubernetes';
 
 export interface WorkloadWithClaims extends IConstruct {
   readonly identity: StatefulIdentity;
   readonly statefulSet: ApiObject;
   readonly matchLabels: Record<string, string>;
-  readonly _internals: { report(...problems: DeclarationProblem[]): void };
+  readonly hasAutoscaler: boolean;
+  readonly _internals: {
+    readonly props: StatefulWorkloadProps;
+    readonly defaults: Defaults;
+    readonly declaration: Declaration;
+    report(...problems: DeclarationProblem[]): void;
+  };
 }
 
 interface MemberClaim {
@@ -27,11 +40,16 @@ interface MemberClaim {
  */
 export class MemberClaims {
   private readonly claims = new Map<string, MemberClaim>();
+  private restoringSet?: RestoringSet;
 
   public constructor(
     public readonly owner: WorkloadWithClaims,
     private readonly make: ObjectFactory,
   ) {}
+
+  public get restoring(): RestoringSet {
+    return (this.restoringSet ??= new RestoringSet(this.owner));
+  }
 
   public grow(template: kube.PersistentVolumeClaim, ordinal: number, storage: string): ApiObject {
     return this.differ(template, ordinal, GROWN_LABEL, { resources: { requests: { storage } } });
@@ -43,6 +61,7 @@ export class MemberClaims {
       kind: 'VolumeSnapshot',
       name: snapshot,
     };
+    this.restoring.add(template, ordinal);
     return this.differ(template, ordinal, RESTORED_LABEL, { dataSource, dataSourceRef: undefined });
   }
 
@@ -81,9 +100,20 @@ export class MemberClaims {
     const body = (): kube.PersistentVolumeClaimSpec => ({ ...spec, ...differences });
     const object = this.make(id, 'v1', 'PersistentVolumeClaim', { name, labels, annotations }, body);
     guardInHelmChart(object);
+    if (writesHelmChart(object)) {
+      statefulSet.metadata.addAnnotation(RENDERED_CLAIMS_ANNOTATION, Lazy.any({ produce: () => this.keptNames() }));
+    }
     // The PVC must be applied first, or the StatefulSet controller creates it from the template.
     statefulSet.addDependency(object);
     return { object, differences };
+  }
+
+  /** The names of the PVCs that Helm must keep. A user who has patched the policy away wants Helm to delete one. */
+  private keptNames(): string | undefined {
+    const objects = [...this.claims.values()].map(({ object }) => object);
+    const manifests = objects.filter((object) => isBelow(object, this.owner)).map(currentManifest);
+    const names = manifests.filter(hasKeepPolicy).map(({ metadata }) => metadata.name);
+    return names.join(' ') || undefined;
   }
 }
 

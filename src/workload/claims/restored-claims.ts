@@ -32,6 +32,7 @@ export function restoreClaims(
   owner._internals.report(...problems);
   if (!template || problems.length > 0) return [];
 
+  if (options.startPods === false) claims.restoring.holdFrom(Math.min(...ordinals));
   return ordinals.map((ordinal, i) => claims.restore(template, ordinal, snapshots[i]));
 }
 

@@ -26,7 +26,6 @@ import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import { withoutUndefined } from '../values/compact';
 import type { DefaultsLevel } from '../values/defaults-level';
 import type * as kube from '../values/kubernetes';
-import { resolvedValue } from '../values/tokens';
 
 interface PodOwner extends kplus.Workload {
   readonly replicas: number;
@@ -64,15 +63,6 @@ export class DeclaredPod {
     return [...this.claims.keys()];
   }
 
-  /** The names of the PVCs that all pods share. */
-  public get mountedClaimNames(): string[] {
-    const { containers, initContainers, volumes } = this.owner;
-    const mounted = [...containers, ...initContainers].flatMap(({ mounts }) => mounts.map(({ volume }) => volume));
-    return [...mounted, ...volumes]
-      .filter(({ name }) => !this.claims.has(name))
-      .flatMap((volume) => resolvedValue(volume._toKube().persistentVolumeClaim?.claimName) ?? []);
-  }
-
   public get claimTemplates(): kube.PersistentVolumeClaim[] {
     const templates = [...this.claims.values()].map((claim) => claim._toTemplate());
     const { selector, untracked } = this.source.props;
@@ -101,13 +91,6 @@ export class DeclaredPod {
     // With the other defaults, the user must state it: a new fsGroup would open the private files of a running server.
     const hasClaim = this.claims.size > 0 || (this.source.level === 'baseline' && this.writesToOtherClaim());
     return podSecurity(this.source.props, this.source.level, hasClaim);
-  }
-
-  /** Counts the claims, volumes and mounts. None can be removed, so an equal count means that they are the same. */
-  public countStorage(): number {
-    const { containers, initContainers, volumes } = this.owner;
-    const mounts = [...containers, ...initContainers].reduce((sum, container) => sum + container.mounts.length, 0);
-    return this.claims.size + volumes.length + mounts;
   }
 
   /** The ports of the containers and sidecars, which Services publish. */

@@ -14,6 +14,7 @@ export interface Exposed {
   readonly type: kplus.ServiceType;
   /** The ports that the user listed. Defaults to the container ports. */
   readonly ports?: readonly kplus.ServicePort[];
+  readonly sourceRanges?: string[];
   readonly published: () => readonly ServicePort[];
   readonly report: (problem: DeclarationProblem) => void;
 }
@@ -32,7 +33,11 @@ export class ExposedService extends kplus.Service {
     make: ObjectFactory,
     private readonly exposed: Exposed,
   ) {
-    super(set, id, { type: exposed.type, ports: exposed.ports && [...exposed.ports] });
+    super(set, id, {
+      type: exposed.type,
+      ports: exposed.ports && [...exposed.ports],
+      loadBalancerSourceRanges: exposed.sourceRanges,
+    });
     // Replace the API object of cdk8s-plus: its schema restricts patches, and its name hashes the construct path.
     const stock = 'Resource';
     this.node.tryRemoveChild(stock);

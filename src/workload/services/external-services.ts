@@ -78,7 +78,11 @@ function* nodePortProblems(
 function* rangeProblems({ sourceRanges }: ExternalAddressOptions): Iterable<DeclarationProblem> {
   const field = `${CALL}.sourceRanges`;
   if (sourceRanges?.length === 0) {
-    yield { field, message: 'an empty list allows all addresses', fix: 'add a range, or leave the list out' };
+    yield {
+      field,
+      message: 'an empty list allows all addresses',
+      fix: "list the addresses of the clients, or write ['0.0.0.0/0'] if everyone may connect",
+    };
   }
   for (const range of sourceRanges ?? []) {
     const [, address = '', bits] = /^(.+)\/(\d{1,3})$/.exec(range) ?? [];

@@ -220,7 +220,7 @@ export interface ExternalAddressOptions {
   /**
    * Address ranges from which the load balancers accept clients (`loadBalancerSourceRanges`), for example `203.0.113.0/24`.
    *
-   * @default - all
+   * @default - none. Load balancers then need an annotation that makes them internal
    */
   readonly sourceRanges?: string[];
 
@@ -314,6 +314,15 @@ export interface ClientServiceOptions extends CustomServiceOptions {
   readonly publishNotReadyAddresses?: boolean;
 
   /**
+   * Address ranges from which a load balancer accepts clients (`loadBalancerSourceRanges`), for example `203.0.113.0/24`.
+   *
+   * A public website has `0.0.0.0/0`, and also `::/0` if it uses IPv6.
+   *
+   * @default - none. A load balancer then needs an annotation that makes it internal
+   */
+  readonly sourceRanges?: string[];
+
+  /**
    * Class of the load balancer (`loadBalancerClass`), for the type LoadBalancer.
    *
    * @default - as configured in the cluster
@@ -354,6 +363,30 @@ export interface ClientServiceOptions extends CustomServiceOptions {
    * @default - none
    */
   readonly annotations?: { [key: string]: string };
+}
+
+/** Options of `StatefulWorkload.exposeViaService`. */
+export interface ExposeViaServiceOptions extends kplus.DeploymentExposeViaServiceOptions {
+  /**
+   * Address ranges from which a load balancer accepts clients (`loadBalancerSourceRanges`), for example `203.0.113.0/24`.
+   *
+   * A public website has `0.0.0.0/0`, and also `::/0` if it uses IPv6.
+   *
+   * @default - none. A load balancer then needs an annotation that makes it internal
+   */
+  readonly sourceRanges?: string[];
+}
+
+/** Options of `StatefulWorkload.exposeViaIngress`. */
+export interface ExposeViaIngressOptions extends kplus.ExposeDeploymentViaIngressOptions {
+  /**
+   * Address ranges from which a load balancer accepts clients (`loadBalancerSourceRanges`), for example `203.0.113.0/24`.
+   *
+   * A public website has `0.0.0.0/0`, and also `::/0` if it uses IPv6.
+   *
+   * @default - none. A load balancer then needs an annotation that makes it internal
+   */
+  readonly sourceRanges?: string[];
 }
 
 /** Clients that may use the same ports. */

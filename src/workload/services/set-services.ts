@@ -18,8 +18,10 @@ import {
   governingName,
   pick,
 } from './port-references';
+import { publicServiceProblems } from './public-services';
 import type {
   ClientServiceOptions,
+  ExposeViaServiceOptions,
   ExternalServicesOptions,
   HeadlessServiceOptions,
   PeerNetworkPolicyOptions,
@@ -45,6 +47,7 @@ import type { Declaration } from '../stages/declaration';
 import { isBelow } from '../stages/in-tree';
 import type { ObjectFactory } from '../stages/plain-object';
 import { DeclarationProblem } from '../stages/problem';
+import { nonEmpty } from '../values/compact';
 import type * as kube from '../values/kubernetes';
 
 interface ServicesOwner extends kplus.Workload {
@@ -103,6 +106,7 @@ export class SetServices {
     private readonly source: ServicesSource,
   ) {
     this.exposures = [{ field: 'headlessService', appProtocols: source.governing.appProtocols }];
+    source.declaration.checkAtSynth((view) => publicServiceProblems(owner, source.declaration, view));
   }
 
   public get ofEachPod(): boolean {
@@ -173,6 +177,7 @@ export class SetServices {
           ports: pick(this.source.pod.ports(appProtocols), ports),
           sessionAffinity: rest.sticky ? 'ClientIP' : undefined,
           loadBalancerClass: rest.loadBalancerClass,
+          loadBalancerSourceRanges: nonEmpty(rest.sourceRanges ?? []),
           externalTrafficPolicy: rest.externalTrafficPolicy,
           ipFamilies: rest.ipFamilies,
           ipFamilyPolicy: rest.ipFamilyPolicy,
@@ -180,7 +185,7 @@ export class SetServices {
     );
   }
 
-  public expose({ ports, serviceType, name: customName }: kplus.DeploymentExposeViaServiceOptions): ExposedService {
+  public expose({ ports, serviceType, sourceRanges, name: customName }: ExposeViaServiceOptions): ExposedService {
     const { owner } = this;
     const { declaration, pod } = this.source;
     const standard = clientServiceName(owner.name);
@@ -203,6 +208,7 @@ export class SetServices {
       name,
       type: serviceType === undefined || typed.length > 0 ? kplus.ServiceType.CLUSTER_IP : serviceType,
       ports,
+      sourceRanges: sourceRanges?.length ? sourceRanges : undefined,
       published: () => pod.ports(),
       report: (problem) => declaration.report(problem),
     });

@@ -117,6 +117,7 @@ const BY_FIELD: ByField = [
   ['StatefulSet', /^spec\.template\.spec\.topologySpreadConstraints/, 'spread'],
   ['StatefulSet', /^spec\.template\.spec\.securityContext/, 'runAs or securityContext'],
   ['StatefulSet', /^spec\.template\.spec\.terminationGracePeriodSeconds$/, 'terminationGracePeriod'],
+  ['Service', /^spec\.loadBalancerSourceRanges/, 'sourceRanges'],
   ['PodDisruptionBudget', /^spec\.(?:min|max)/, 'disruption'],
   ['PodDisruptionBudget', /^spec\.unhealthyPodEvictionPolicy$/, 'unhealthyPodEviction'],
 ];

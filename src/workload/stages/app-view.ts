@@ -108,7 +108,8 @@ export class AppView {
     return this.selectorsOf(reader, namespace, labels).filter(isNetworkPolicy);
   }
 
-  private named(kind: string, name: string): readonly Rendered[] {
+  /** The manifests of the core API with this kind and name, in all charts and namespaces. */
+  public named(kind: string, name: string): readonly Rendered[] {
     const ofCore = (): Rendered[] => this.rendered.inAllCharts(kind).filter(({ json }) => json.apiVersion === 'v1');
     return this.cached(kind, () => Map.groupBy(ofCore(), ({ json }) => json.metadata?.name)).get(name) ?? [];
   }
@@ -123,7 +124,7 @@ export function isNetworkPolicy({ apiVersion, kind }: Json): boolean {
 }
 
 /** Identifies a namespace of a cluster. */
-function placeOf(construct: IConstruct, namespace: string | undefined): string {
+export function placeOf(construct: IConstruct, namespace: string | undefined): string {
   return `${construct.node.tryGetContext(ClusterContext.CLUSTER) ?? ''} ${resolvedValue(namespace) ?? ''}`;
 }
 

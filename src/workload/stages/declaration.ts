@@ -23,8 +23,6 @@ export interface DeclarationProps {
   readonly target: Target;
   /** Whose props a message suggests. A PodDisruptionBudget that stands alone has none. */
   readonly declarer?: Declarer;
-  /** Counts the parts that a `LinkStep` may read and that the user can add later, such as claims and mounts. */
-  readonly countParts?: () => number;
 }
 
 /**
@@ -46,7 +44,6 @@ export class Declaration implements DeclarationProps {
   private readonly linkSteps: LinkStep[] = [];
   /** The lines of the ignore annotation that the last run of the steps has added. */
   private assumed: string[] = [];
-  public readonly countParts?: () => number;
   private readonly checks: SynthCheck[] = [];
   private nameless = 1;
 
@@ -59,12 +56,10 @@ export class Declaration implements DeclarationProps {
     this.objects = props.objects;
     this.target = props.target;
     this.declarer = props.declarer;
-    this.countParts = props.countParts;
   }
 
-  /** Grows whenever the steps, or the parts that they read, become more. */
-  public get size(): number {
-    return this.linkSteps.length + (this.countParts?.() ?? 0);
+  public get stepCount(): number {
+    return this.linkSteps.length;
   }
 
   /** The objects that the user has not removed from the construct. */

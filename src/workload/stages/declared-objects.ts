@@ -1,13 +1,10 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
-import { declaredEntries } from '../values/plain';
 
 /** Finds the objects of an app by the names that they were declared with, for steps that come before the rendering. */
 export class DeclaredObjects {
   private all?: readonly ApiObject[];
   private byName?: ReadonlyMap<string, ApiObject[]>;
-  /** The objects that a search has found, with the values of their annotations after the steps. */
-  private readonly found = new Map<ApiObject, readonly unknown[]>();
 
   public constructor(private readonly root: IConstruct) {}
 
@@ -15,26 +12,13 @@ export class DeclaredObjects {
   public named(kind: string, name: string): readonly ApiObject[] {
     this.all ??= coreObjectsBelow(this.root);
     this.byName ??= Map.groupBy(this.all, (object) => `${object.kind}/${object.name}`);
-    const objects = this.byName.get(`${kind}/${name}`) ?? [];
-    for (const object of objects) this.found.set(object, []);
-    return objects;
+    return this.byName.get(`${kind}/${name}`) ?? [];
   }
 
-  /** Call this after the steps, so that `haveChanged()` notices if the user replaces an annotation of theirs. */
-  public rememberAnnotations(): void {
-    for (const object of this.found.keys()) this.found.set(object, annotationValues(object));
-  }
-
-  /** Whether a search could now find other objects, or objects with other annotations. */
+  /** Whether a search could now find other objects. */
   public haveChanged(): boolean {
-    if (this.all === undefined) return false;
-    if (!isSameList(this.all, coreObjectsBelow(this.root))) return true;
-    return this.found.entries().some(([object, values]) => !isSameList(values, annotationValues(object)));
+    return this.all !== undefined && !isSameList(this.all, coreObjectsBelow(this.root));
   }
-}
-
-function annotationValues({ metadata }: ApiObject): unknown[] {
-  return Object.values(declaredEntries(metadata).annotations ?? {});
 }
 
 /** This runs once for each chart, so it builds no list of all constructs. */

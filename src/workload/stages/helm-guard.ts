@@ -1,6 +1,7 @@
 import {
   HELM_GUARD_ANNOTATION,
   HELM_POLICY_ANNOTATION,
+  RENDERED_CLAIMS_ANNOTATION,
   hasKeepPolicy,
   keepCommandFor,
 } from '../../model/objects/helm-policy';
@@ -20,7 +21,8 @@ export function withHelmGuard(manifest: Json): Json {
   const isSet = manifest.kind === 'StatefulSet';
   // A user who has patched the policy away wants Helm to delete the object.
   if (!isSet && !hasKeepPolicy(manifest)) return manifest;
-  const guard = guardOf(manifest, isSet ? failIfOfOtherRelease() : failIfNotKept(manifest.kind));
+  const checks = isSet ? [...failIfOfOtherRelease(), ...failIfClaimsNotKept()] : failIfNotKept(manifest.kind);
+  const guard = guardOf(manifest, checks);
   const annotations = { ...manifest.metadata.annotations, [HELM_GUARD_ANNOTATION]: guard };
   return { ...manifest, metadata: { ...manifest.metadata, annotations } };
 }
@@ -40,10 +42,22 @@ function guardOf({ apiVersion, kind, metadata: { name, namespace } }: Json, chec
   return `checked${actions.map((action) => `{{ ${action} }}`).join('')}`;
 }
 
+/** For a StatefulSet. A PVC that is about to leave the release has no guard of its own any more. */
+function failIfClaimsNotKept(): string[] {
+  return [
+    '$namespace := .metadata.namespace',
+    `range compact (splitList \` \` ${liveValue('annotations', RENDERED_CLAIMS_ANNOTATION)})`,
+    'with lookup `v1` `PersistentVolumeClaim` $namespace .',
+    ...failIfNotKept('PersistentVolumeClaim'),
+    'end',
+    'end',
+  ];
+}
+
 /** For a PVC or a ConfigMap, which a rollback deletes unless the live object has the resource policy `keep`. */
 function failIfNotKept(kind: string): string[] {
   const message =
-    `${kind} %s exists without the annotation that makes Helm keep it, so a rollback could delete it. ` +
+    `${kind} %s exists without the annotation that makes Helm keep it, so an upgrade or a rollback could delete it. ` +
     `Run '${keepCommandFor(kind, '%s', '%s')}' and try again. See ${manualPage('reference/helm.md')}`;
   return [
     `if ne \`keep\` ${liveValue('annotations', HELM_POLICY_ANNOTATION)}`,

@@ -3,15 +3,15 @@ import type { Declaration } from './declaration';
 import { DeclaredObjects } from './declared-objects';
 
 /**
- * The stage in which constructs act on what the rest of the app declares, as a workload does that annotates its
- * Namespace. No other stage changes the app.
+ * The stage in which constructs adapt their own objects to what the rest of the app declares, as a Job does that comes
+ * after its ConfigMaps. No other stage changes the app.
  *
- * The objects that it changes may be written before any of ours, so comparing our manifests would come too late.
+ * cdk8s orders the objects of a chart before it renders them, so comparing our manifests would come too late.
  * Each validation therefore asks whether the stage is outdated, which renders nothing.
  */
 export class Links {
   private readonly app: DeclaredObjects;
-  private readonly sizes: readonly number[];
+  private readonly stepCounts: readonly number[];
 
   public constructor(
     root: IConstruct,
@@ -19,12 +19,11 @@ export class Links {
   ) {
     this.app = new DeclaredObjects(root);
     for (const declaration of declarations) declaration.link(this.app);
-    this.app.rememberAnnotations();
-    this.sizes = declarations.map(({ size }) => size);
+    this.stepCounts = declarations.map(({ stepCount }) => stepCount);
   }
 
   /** Whether the steps could now have another result. */
   public areOutdated(): boolean {
-    return this.declarations.some(({ size }, i) => size !== this.sizes[i]) || this.app.haveChanged();
+    return this.declarations.some(({ stepCount }, i) => stepCount !== this.stepCounts[i]) || this.app.haveChanged();
   }
 }

@@ -24,6 +24,7 @@ export type ObjectFactory = (
  */
 export class PlainObject extends ApiObject {
   readonly #ops: JsonPatch[] = [];
+  #finish?: (manifest: any) => any;
   readonly #registry: Registry;
   readonly #body: () => object;
 
@@ -45,6 +46,15 @@ export class PlainObject extends ApiObject {
     this.#ops.push(...ops);
   }
 
+  /**
+   * Sets the step that comes after the user's JSON patches, and before the rules.
+   *
+   * @internal
+   */
+  public _afterPatches(finish: (manifest: any) => any): void {
+    this.#finish = finish;
+  }
+
   public toJson(): any {
     return this.#registry.written(this);
   }
@@ -56,7 +66,8 @@ export class PlainObject extends ApiObject {
    */
   public _render(): any {
     const sorted = !process.env.CDK8S_DISABLE_SORT;
-    return this.#ops.reduce(patched, withServerSideApplyIfNeeded(this.#unpatched(sorted), sorted));
+    const manifest = this.#ops.reduce(patched, withServerSideApplyIfNeeded(this.#unpatched(sorted), sorted));
+    return this.#finish?.(manifest) ?? manifest;
   }
 
   #unpatched(sorted: boolean): any {

@@ -1,5 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import type { AppView } from './app-view';
+import type { Json } from '../../model/values/json';
 import type { Subjects } from '../../model/values/subjects';
 import type { DetailedFinding } from '../../rules/details';
 import { PROP_IGNORED } from '../../rules/rule';
@@ -22,6 +23,8 @@ export interface DeclarationProblem {
   readonly acknowledgeable?: boolean;
   /** The object that has the problem, if that is not the StatefulSet. */
   readonly object?: ApiObject;
+  /** The same for an object that is known only by its manifest, such as an item of a list. */
+  readonly manifest?: Json;
   /** Whether the problem is left out if the rule with its id reports one too, because that rule knows more. */
   readonly yieldsToRule?: boolean;
 }
@@ -37,17 +40,19 @@ export class AlreadyReported extends Error {}
 
 /** Converts a problem to a finding about its own object, or else about `subject`. */
 export function declared(subject: ApiObject, constructPath: string, problem: DeclarationProblem): DetailedFinding {
-  const { object = subject } = problem;
+  const { object = subject, manifest } = problem;
+  const { apiVersion, kind, metadata } = manifest ?? object;
   return {
     ruleId: problem.ruleId ?? 'declaration',
     severity: problem.severity ?? 'error',
     message: problem.message,
     fix: problem.fix,
     subjects: problem.subjects,
-    apiVersion: object.apiVersion,
-    kind: object.kind,
-    namespace: resolvedValue(object.metadata.namespace) ?? '',
-    name: object.name,
+    apiVersion,
+    kind,
+    // cdk8s gives even a Namespace the namespace of its chart.
+    namespace: kind === 'Namespace' ? '' : (resolvedValue(metadata.namespace) ?? ''),
+    name: manifest ? metadata.name : object.name,
     path: problem.field,
     acknowledgeable: problem.acknowledgeable ?? false,
     constructPath,

@@ -49,25 +49,24 @@ export function protect(props: StatefulWorkloadProps, protectable: Protectable):
 /** A tool that prunes the StatefulSet also prunes its policy, so the policy alone cannot stop it. */
 function keepWithNamespace({ workload, declaration }: Protectable, namespace: string): void {
   const { subject: statefulSet } = declaration;
-  let namespaces: readonly ApiObject[] = [];
-  neverPrune(statefulSet, workload);
-  declaration.beforeRendering((app) => {
-    namespaces = app.named('Namespace', namespace).filter((object) => isInClusterOf(workload, object));
-    for (const object of [statefulSet, ...namespaces]) neverPrune(object, workload);
-  });
-  declaration.checkAtSynth(({ rendered }) => {
+  neverPrune(statefulSet);
+  declaration.beforeRendering(() => neverPrune(statefulSet));
+  declaration.checkAtSynth((view) => {
     // The rules see only the workload's own chart.
-    const elsewhere = namespaces.filter(({ chart }) => chart !== statefulSet.chart);
-    return elsewhere.flatMap((object) => patchedAway(rendered.manifestOf(object), statefulSet.name));
+    const elsewhere = view
+      .named('Namespace', namespace)
+      .filter(({ origin }) => origin.chart !== statefulSet.chart && isInClusterOf(workload, origin));
+    return elsewhere.flatMap(({ json }) => prunableProblems(json, statefulSet.name));
   });
 }
 
-/** Warns if a JSON patch of a Namespace has replaced the annotations. */
-function patchedAway(namespace: Json, set: string): DeclarationProblem[] {
-  const problem = namespace && prunable(namespace, { prop: 'preventDeletion', set });
+/** Warns if the Namespace has values of its own that let a tool prune it. */
+function prunableProblems(namespace: Json, set: string): DeclarationProblem[] {
+  const problem = prunable(namespace, { prop: 'preventDeletion', set });
   if (!problem) return [];
   const { id: ruleId } = protectionSurvivesPrune;
-  return [{ ...WARNING, ruleId, field: 'preventDeletion', message: String(problem.message), fix: problem.fix }];
+  const { message, fix } = problem;
+  return [{ ...WARNING, ruleId, manifest: namespace, field: 'metadata', message: String(message), fix }];
 }
 
 function obstacles(namespace: string | undefined, minor: number): DeclarationProblem[] {

@@ -1,60 +1,91 @@
-// Kubernetes keeps the PVCs of a deleted StatefulSet, but not if a tool also prunes them or their Namespace.
+// Kubernetes keeps the PVCs of a deleted StatefulSet, but not if a tool also prunes them or their Namespace. Annotations
+// that a workload added would leave with that workload, so these objects must have their own.
 import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
+import { deletesItsClaims, mountedClaimNames, usesClaims } from './claim-use';
+import { keptPreviewProblems } from './kept-previews';
 import { isInClusterOf } from './never-pruned';
-import { keptByDefault } from '../../model/objects/storage/keep-annotations';
-import { ClaimRetention } from '../claims/claim-template';
-import type { DeclaredPod } from '../pod/declared-pod';
+import { isDecidedForEveryTool, undecidedKeepOptions } from '../../model/objects/storage/keep-annotations';
+import { type Json, isSame } from '../../model/values/json';
+import { KEEP_MISSING } from '../../rules/rule';
+import { manualPage } from '../../text/manual';
+import type { AppView } from '../stages/app-view';
 import type { Declaration } from '../stages/declaration';
-import type { DeclaredObjects } from '../stages/declared-objects';
-import { isInApp } from '../stages/in-tree';
+import { isBelow } from '../stages/in-tree';
+import type { DeclarationProblem } from '../stages/problem';
+import type { Rendered } from '../stages/rendered-app';
 import type { StatefulWorkloadProps } from '../stateful-workload-props';
-import { plain } from '../values/plain';
-import { resolvedValue } from '../values/tokens';
 
 interface DataOwner {
   readonly workload: IConstruct;
   readonly declaration: Declaration;
-  readonly pod: Pick<DeclaredPod, 'claimNames' | 'mountedClaimNames'>;
 }
 
-/** The workloads for whose sake an object is kept. */
-const keepersOf = new WeakMap<ApiObject, Set<IConstruct>>();
-
-/** Keeps the Namespace of a workload with PVCs, and the PVCs that it mounts, if the app declares them. */
+/** Demands that the Namespace of a workload with PVCs is kept, and the PVCs that it mounts, if the app declares them. */
 export function keepData(props: StatefulWorkloadProps, owner: DataOwner): void {
-  const isDisposable = props.claimRetention?.whenDeleted === ClaimRetention.DELETE && !props._ofServer?.backupClaim;
-  if (isDisposable) return;
-  owner.declaration.beforeRendering((app) => {
-    const objects = objectsWithData(owner, app).filter((object) => isInClusterOf(owner.workload, object));
-    for (const object of objects) keepByDefault(object, owner.workload);
+  const { workload, declaration } = owner;
+  const mustLast = Boolean(props.preventDeletion || props._ofServer?.backupClaim);
+  declaration.checkAtSynth((view) => {
+    const set = isBelow(declaration.subject, workload) ? view.rendered.manifestOf(declaration.subject) : undefined;
+    if (set === undefined) return [];
+    if (mustLast) return unkeptProblems(owner, set, view);
+    if (!usesClaims(set)) return [];
+    return deletesItsClaims(set) ? keptPreviewProblems(workload, set, view) : unkeptProblems(owner, set, view);
   });
 }
 
-/** The annotations are added last, because a JSON patch that adds the user's own replaces all that are there. */
-function keepByDefault(object: ApiObject, workload: IConstruct): void {
-  if (keepersOf.get(object)?.add(workload)) return;
-  const keepers = new Set([workload]);
-  keepersOf.set(object, keepers);
-  const declared = object.toJson.bind(object);
-  object.toJson = () => {
-    if (!keepers.values().some(isInApp)) return declared();
-    const manifest = keptByDefault(declared());
-    return { ...manifest, metadata: plain(manifest.metadata, !process.env.CDK8S_DISABLE_SORT) };
+function unkeptProblems({ workload, declaration }: DataOwner, set: Json, view: AppView): DeclarationProblem[] {
+  const { namespace } = set.metadata;
+  // An object without a namespace is applied to the one that the deployment tool chooses, which may be any.
+  const isGuess = namespace === undefined;
+  const { namespaces, claims, reported } = view.once(unkeptObjects);
+  const ofNamespace = isGuess ? [...namespaces.values()].flat() : (namespaces.get(namespace) ?? []);
+  const mounted = mountedClaimNames(set)
+    .flatMap((name) => claims.get(name) ?? [])
+    .filter(({ json }) => isGuess || (json.metadata.namespace ?? namespace) === namespace);
+  const isAccepted = isGuess && declaration.acknowledges(KEEP_MISSING);
+  const unkept = [...(isAccepted ? [] : ofNamespace), ...mounted].filter(
+    (each) => isInClusterOf(workload, each.origin) && !reported.has(each),
+  );
+  for (const each of unkept) reported.add(each);
+  return unkept.map((each) => problemOf(each, isGuess && each.json.kind === 'Namespace'));
+}
+
+/** The objects that some tool would delete, by name, and those of them that a workload has reported. */
+function unkeptObjects({ rendered }: AppView) {
+  const byName = (kind: string): Map<string, Rendered[]> => {
+    const ofCore = rendered.inAllCharts(kind).filter(({ json }) => json.apiVersion === 'v1');
+    const unkept = ofCore.filter(({ json }) => undecidedKeepOptions(json).length > 0);
+    return Map.groupBy(unkept, ({ json }) => json.metadata?.name);
+  };
+  return { namespaces: byName('Namespace'), claims: byName('PersistentVolumeClaim'), reported: new Set<Rendered>() };
+}
+
+/** @param isGuess whether the workload may be applied to another namespace than this one */
+function problemOf(unkept: Rendered, isGuess: boolean): DeclarationProblem {
+  const { json, origin } = unkept;
+  const loss = json.kind === 'Namespace' ? 'with all data in it, also that of other apps' : 'with its data';
+  const doubt = isGuess ? '; the workload states no namespace, so it may be in this one' : '';
+  return {
+    ruleId: KEEP_MISSING,
+    // Whoever has given every annotation a value has decided, and may only have overlooked an option of Argo CD.
+    ...(isDecidedForEveryTool(json) ? { severity: 'warning', acknowledgeable: true } : { acknowledgeable: isGuess }),
+    manifest: json,
+    field: 'metadata.annotations',
+    message: `it has no value for ${undecidedKeepOptions(json).join(', ')}, so removing it or deleting this app deletes the ${json.kind} ${loss}${doubt}`,
+    fix: `${lineFor(json, origin)}; for previews, see ${manualPage('guides/volumes.md#remove-an-app')}`,
   };
 }
 
-function objectsWithData({ declaration, pod }: DataOwner, app: DeclaredObjects): ApiObject[] {
-  const mounted = pod.mountedClaimNames;
-  if (mounted.length === 0 && pod.claimNames.length === 0) return [];
-  const namespace = namespaceOf(declaration.subject);
-  // An object without a namespace is applied to the one that the deployment tool chooses, which may be the other's.
-  const mayBeBeside = (claim: ApiObject): boolean =>
-    namespace === undefined || (namespaceOf(claim) ?? namespace) === namespace;
-  const claims = mounted.flatMap((name) => app.named('PersistentVolumeClaim', name)).filter(mayBeBeside);
-  return namespace === undefined ? claims : [...claims, ...app.named('Namespace', namespace)];
-}
-
-function namespaceOf({ metadata }: ApiObject): string | undefined {
-  return resolvedValue(metadata.namespace);
+/** What the user writes to keep an object. */
+function lineFor({ kind, metadata }: Json, origin: ApiObject): string {
+  const declared = origin.metadata.toJson()?.annotations;
+  // `Helm` is an `Include` too.
+  const isIncluded = 'apiObjects' in origin.node.scope! && origin.node.scope !== origin.chart;
+  const isPatched = !isSame(declared ?? {}, metadata.annotations ?? {});
+  if (isIncluded || isPatched || origin.kind !== kind) {
+    return `after declaring it, call Keep.annotate(chart, '${kind}', '${metadata.name}') for the chart ${origin.chart.node.path}`;
+  }
+  const line = declared ? 'Keep.annotations({ /* its annotations so far */ })' : 'Keep.annotations()';
+  return `write annotations: ${line} in the metadata of ${origin.node.path.replace(/\/Resource$/, '')}`;
 }

@@ -133,7 +133,6 @@ export class WorkloadInternals {
       objects,
       target,
       declarer,
-      countParts: () => this.pod.countStorage(),
     }));
     const use = (this.use = new IdentityUse(declaration));
     this.pod = new DeclaredPod(workload, { props, level, defaults, declaration, use });
@@ -158,7 +157,7 @@ export class WorkloadInternals {
     this.budget = addBudget(props, { name, make, declaration, use, selector: () => labelSelector(workload) });
     for (const [ruleId, reason] of Object.entries(props.acknowledge ?? {})) declaration.acknowledge(ruleId, reason);
     protect(props, { workload, declaration, make, namespace: this.namespace.ask(), claims: () => this.pod.claimNames });
-    keepData(props, { workload, declaration, pod: this.pod });
+    keepData(props, { workload, declaration });
 
     declaration.report(...ofCluster, ...accepted.problems, ...recreateProblems(props.updatePolicy, target), ...ofName);
     declaration.report(...labelProblems(this.labels), ...ignoredOptions(props));

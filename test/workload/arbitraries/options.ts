@@ -15,7 +15,7 @@ export interface Arguments {
   extendContainer: lib.ContainerExtrasOptions;
   addPodFile: lib.PodFileOptions;
   addClientService: lib.ClientServiceOptions;
-  exposeViaService: kplus.DeploymentExposeViaServiceOptions;
+  exposeViaService: lib.ExposeViaServiceOptions;
   addPeerServices: lib.PeerServicesOptions;
   addExternalServices: lib.ExternalServicesOptions;
   addNetworkPolicy: lib.PeerNetworkPolicyOptions;
@@ -138,7 +138,7 @@ export function optionValues(scope: Construct): Values {
       volumeLabels: [{ tier: 'local' }],
       volumeMode: [kplus.PersistentVolumeMode.BLOCK],
     },
-    restoreClaims: { snapshot: ['weekly-{ordinal}'], ordinals: [[1, 2]] },
+    restoreClaims: { snapshot: ['weekly-{ordinal}'], ordinals: [[1, 2]], startPods: [false] },
     extendContainer: {
       patches: [[JsonPatch.add('/resources/limits/nvidia.com~1gpu', 1)]],
       probePortNames: [true],
@@ -156,6 +156,7 @@ export function optionValues(scope: Construct): Values {
       ordinal: [1],
       podLabels: [{ role: 'primary' }],
       ports: [['sql']],
+      sourceRanges: [['203.0.113.0/24']],
       sticky: [true],
       type: [kplus.ServiceType.LOAD_BALANCER],
     },
@@ -163,6 +164,7 @@ export function optionValues(scope: Construct): Values {
       name: ['front'],
       ports: [[{ port: 80, targetPort: 5432 }]],
       serviceType: [kplus.ServiceType.NODE_PORT],
+      sourceRanges: [['203.0.113.0/24']],
     },
     addPeerServices: ofService(),
     addExternalServices: {

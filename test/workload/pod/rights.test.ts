@@ -1,6 +1,6 @@
 import { JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { PodDefaults, StatefulWorkload, type StatefulWorkloadProps } from '../../../src';
+import { Keep, PodDefaults, StatefulWorkload, type StatefulWorkloadProps } from '../../../src';
 import { chart, mistakes } from '../../support';
 
 const ID = 'root-without-capabilities';
@@ -15,7 +15,8 @@ type Container = Partial<kplus.ContainerProps>;
 function declare(props: StatefulWorkloadProps, container: Container = {}, level?: string): StatefulWorkload {
   const scope = chart();
   const labels = { 'pod-security.kubernetes.io/enforce': level! };
-  if (level) new kplus.Namespace(scope, 'prod', { metadata: { name: 'prod', labels } });
+  if (level)
+    new kplus.Namespace(scope, 'prod', { metadata: { name: 'prod', labels, annotations: Keep.annotations() } });
   const workload = new StatefulWorkload(scope, 'app', { replicas: 2, ...props });
   const main = workload.addContainer({
     image: 'example.com/app:1.0',

@@ -1,8 +1,7 @@
 import { ApiObject, App, Chart, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import * as fc from 'fast-check';
-import { parseAllDocuments } from 'yaml';
-import { FastApp, StatefulWorkload } from '../../../src';
+import { Keep, StatefulWorkload } from '../../../src';
 import { sampleSize } from '../../sample';
 import { chart, db, refusal, set } from '../../support';
 
@@ -18,7 +17,8 @@ beforeEach(() => {
 });
 afterEach(() => jest.restoreAllMocks());
 
-const namespaceIn = (scope: Chart) => new kplus.Namespace(scope, 'namespace', { metadata: { name: 'prod' } });
+const namespaceIn = (scope: Chart) =>
+  new kplus.Namespace(scope, 'namespace', { metadata: { name: 'prod', annotations: Keep.annotations() } });
 
 function peersOf(workload: StatefulWorkload): ApiObject {
   const spec = { clusterIP: 'None', selector: workload.matchLabels, ports: [{ port: 5432 }] };
@@ -30,43 +30,6 @@ function peersOf(workload: StatefulWorkload): ApiObject {
   });
 }
 
-describe.each([App, FastApp])('a Namespace in a chart that is written before that of its workload, in %p', (Kind) => {
-  function declared() {
-    const app = new Kind();
-    const first = new Chart(app, 'first');
-    const second = db({ preventDeletion: true }, new Chart(app, 'second', { namespace: 'prod' })).chart;
-    const annotations = () => parseAllDocuments(app.synthYaml())[0].toJS().metadata.annotations;
-    return { first, second, annotations };
-  }
-
-  test('is kept from pruning if it is declared after the workload has been rendered', () => {
-    const { first, second, annotations } = declared();
-    second.toJson();
-    namespaceIn(first);
-    expect(annotations()).toEqual({
-      'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
-      [SYNC_OPTIONS]: 'Prune=false,Delete=false',
-      'helm.sh/resource-policy': 'keep',
-      'kustomize.toolkit.fluxcd.io/prune': 'disabled',
-    });
-  });
-
-  test('is kept from pruning if its own chart is rendered alone', () => {
-    const { first, second } = declared();
-    second.toJson();
-    namespaceIn(first);
-    expect(first.toJson()[0].metadata.annotations['helm.sh/resource-policy']).toBe('keep');
-  });
-
-  test('is kept from pruning if the user replaces an annotation after the workload has been rendered', () => {
-    const { first, second, annotations } = declared();
-    const namespace = namespaceIn(first);
-    second.toJson();
-    namespace.metadata.addAnnotation(SYNC_OPTIONS, 'Validate=false');
-    expect(annotations()[SYNC_OPTIONS]).toBe('Validate=false,Prune=false,Delete=false');
-  });
-});
-
 describe('the steps that link a workload to the app', () => {
   test('run once in a synth of many charts', () => {
     const app = new App();
@@ -77,22 +40,14 @@ describe('the steps that link a workload to the app', () => {
     expect(step).toHaveBeenCalledTimes(1);
   });
 
-  test.each<[string, (workload: StatefulWorkload, volume: kplus.Volume) => unknown]>([
-    [
-      'a claim',
-      (workload) => workload.claim('logs', { storage: Size.gibibytes(1) }).mount(workload.containers[0], '/logs'),
-    ],
-    ['a volume', (workload, volume) => workload.addVolume(volume)],
-    ['a mount', (workload, volume) => workload.containers[0].mount('/tmp', volume)],
-  ])('run again before any chart is written if the workload has gained %s', (_, add) => {
+  test('run again before any chart is written if the app has gained an object that they may look for', () => {
     const app = new App();
     const first = new Chart(app, 'first');
     const { workload, chart: second } = db({}, new Chart(app, 'second', { namespace: 'prod' }));
-    const volume = kplus.Volume.fromEmptyDir(second, 'scratch', 'scratch');
-    const step = jest.fn();
+    const step = jest.fn((objects) => objects.named('ConfigMap', 'setup'));
     workload._internals.declaration.beforeRendering(step);
     second.toJson();
-    add(workload, volume);
+    new kplus.ConfigMap(second, 'setup', { metadata: { name: 'setup' } });
     first.toJson();
     expect(step).toHaveBeenCalledTimes(2);
   });
@@ -162,12 +117,12 @@ describe('reading an app while it is being declared', () => {
 
   const STEPS: Record<string, Action> = {
     namespace: namespaceOf,
-    annotation: (program) => namespaceOf(program).metadata.addAnnotation(SYNC_OPTIONS, 'Validate=false'),
+    annotation: (program) => program.kept.metadata.addAnnotation(SYNC_OPTIONS, 'Validate=false'),
     service: ({ plain }) => peersOf(plain),
     acknowledgement: ({ plain }) => plain.acknowledge('pdb-present', 'one pod'),
     claim: ({ plain }) => plain.claim('data', { storage: Size.gibibytes(1) }).mount(plain.containers[0], '/data'),
     sharedClaim: ({ first, plain }) => {
-      const metadata = { name: 'media', namespace: 'prod' };
+      const metadata = { name: 'media', namespace: 'prod', annotations: Keep.annotations() };
       const claim = new kplus.PersistentVolumeClaim(first, 'media', {
         metadata,
         storage: Size.gibibytes(1),

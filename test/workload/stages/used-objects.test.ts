@@ -1,6 +1,6 @@
 import { ApiObject, Cron, JsonPatch, Size, Yaml } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Bucket, BucketCredentials, Credentials, Postgres } from '../../../src';
+import { Bucket, BucketCredentials, Credentials, Keep, Postgres } from '../../../src';
 import { Check } from '../../../src/check/engine/check';
 import { sampledTest } from '../../sample';
 import { type WorkloadUnderTest, chart, db, mistakes } from '../../support';
@@ -51,7 +51,10 @@ sampledTest.each<[string, Manifest, object]>([
 
 test.each(['the members', 'a Job'])('a PVC without accessModes fails the synth if it is mounted by %s', (user) => {
   const { chart: scope, workload, container } = db();
-  const claim = new kplus.PersistentVolumeClaim(scope, 'Claim', { metadata: named, storage: Size.gibibytes(1) });
+  const claim = new kplus.PersistentVolumeClaim(scope, 'Claim', {
+    metadata: { ...named, annotations: Keep.annotations() },
+    storage: Size.gibibytes(1),
+  });
   const volume = kplus.Volume.fromPersistentVolumeClaim(scope, 'Files', claim);
   if (user === 'a Job') workload.addJob('setup', { command: ['setup'], volumeMounts: [{ path: '/files', volume }] });
   else container.mount('/files', volume);
@@ -115,7 +118,7 @@ describe('a placeholder in an object that the workload uses', () => {
     'the StorageClass of a PVC': (storageClassName) =>
       using(core('PersistentVolumeClaim', { metadata: { name: 'data-db-0' }, spec: { ...claim, storageClassName } })),
     'a label of the Namespace': (cluster) =>
-      using(core('Namespace', { metadata: { name: 'prod', labels: { cluster } } })),
+      using(core('Namespace', { metadata: { name: 'prod', labels: { cluster }, annotations: Keep.annotations() } })),
     'a label of the ServiceAccount': (cluster) =>
       using(core('ServiceAccount', { metadata: { ...named, labels: { cluster } } }), { serviceAccountName: 'used' }),
   };

@@ -232,10 +232,12 @@ describe('exposeViaService() and exposeViaIngress()', () => {
     it.workload.exposeViaService({
       name: 'sql',
       serviceType: kplus.ServiceType.LOAD_BALANCER,
+      sourceRanges: ['203.0.113.0/24'],
       ports: [{ port: 80, targetPort: 5432 }],
     });
     expect(rendered(it.chart)['Service/sql'].spec).toEqual({
       ports: [{ name: 'sql', port: 80, protocol: 'TCP', targetPort: 5432 }],
+      loadBalancerSourceRanges: ['203.0.113.0/24'],
       selector: LABELS,
       type: 'LoadBalancer',
     });
@@ -422,7 +424,7 @@ describe("the ports and the type of a workload's Services", () => {
   });
 
   test('a load balancer with an empty list of ports is not advised to expose all ports', () => {
-    const options = { type: kplus.ServiceType.LOAD_BALANCER, ports: [] };
+    const options = { type: kplus.ServiceType.LOAD_BALANCER, sourceRanges: ['203.0.113.0/24'], ports: [] };
     const [[, , , fix]] = errors(({ workload }) => workload.addClientService(options));
     expect(fix).toBe('list some of the container ports (sql)');
   });

@@ -1,8 +1,7 @@
-import { ApiObject, App, Chart, Cron, Lazy, Size } from 'cdk8s';
+import { App, Chart, Cron, Lazy, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { loadAll } from 'js-yaml';
 import {
-  ClusterContext,
   Credentials,
   FastApp,
   PlatformDefaults,
@@ -17,14 +16,9 @@ const KEPT = {
   'helm.sh/resource-policy': 'keep',
   'kustomize.toolkit.fluxcd.io/prune': 'disabled',
 };
-const OUTLIVING = { ...KEPT, 'argocd.argoproj.io/compare-options': 'IgnoreExtraneous' };
 const storage = Size.gibibytes(1);
 
-function chartIn(app: App, id = 'app', cluster?: string): Chart {
-  const chart = new Chart(app, id, { namespace: 'prod' });
-  if (cluster) chart.node.setContext(ClusterContext.CLUSTER, cluster);
-  return chart;
-}
+const chartIn = (app: App): Chart => new Chart(app, 'app', { namespace: 'prod' });
 
 function addWorkload(chart: Chart, props: StatefulWorkloadProps = { preventDeletion: true }): StatefulWorkload {
   const workload = new StatefulWorkload(chart, 'db', { replicas: 3, runAs: 1000, ...props });
@@ -47,8 +41,6 @@ function addPostgres(chart: Chart, workload: StatefulWorkloadProps): Postgres {
   });
 }
 
-const addNamespace = (chart: Chart, name = 'prod', annotations?: Record<string, string>) =>
-  new kplus.Namespace(chart, 'Namespace', { metadata: { name, annotations } });
 const objectOf = (app: App, kind: string): any => loadAll(app.synthYaml()).find((each: any) => each?.kind === kind);
 const annotationsOf = (app: App, kind: string): unknown => objectOf(app, kind).metadata.annotations;
 const warningsOf = ({ findings }: StatefulWorkload) => findings.filter(({ severity }) => severity !== 'info');
@@ -102,12 +94,10 @@ describe('the prop preventDeletion', () => {
 });
 
 describe('the annotations of preventDeletion', () => {
-  test.each([App, FastApp])('reach the StatefulSet, and a Namespace in an earlier chart of a %p', (AppClass) => {
+  test.each([App, FastApp])('reach the StatefulSet in a %p', (AppClass) => {
     const app = new AppClass();
-    const first = chartIn(app, 'namespaces');
     addWorkload(chartIn(app));
-    addNamespace(first);
-    expect([annotationsOf(app, 'StatefulSet'), annotationsOf(app, 'Namespace')]).toEqual([KEPT, OUTLIVING]);
+    expect(annotationsOf(app, 'StatefulSet')).toEqual(KEPT);
   });
 
   test.each([
@@ -116,48 +106,10 @@ describe('the annotations of preventDeletion', () => {
     [Lazy.any({ produce: () => 'Validate=false' }), 'Validate=false,Prune=false,Delete=false'],
   ])('are merged with the sync options %p, also if those are added after the findings were read', (own, merged) => {
     const app = new App();
-    const chart = chartIn(app);
-    addNamespace(chart, 'prod', { [SYNC_OPTIONS]: own, team: 'shop' });
-    const workload = addWorkload(chart);
+    const workload = addWorkload(chartIn(app));
     expect(warningsOf(workload)).toEqual([]);
     workload.metadata.addAnnotation(SYNC_OPTIONS, own);
     expect(annotationsOf(app, 'StatefulSet')).toEqual({ ...KEPT, [SYNC_OPTIONS]: merged });
-    expect(annotationsOf(app, 'Namespace')).toEqual({ ...OUTLIVING, [SYNC_OPTIONS]: merged, team: 'shop' });
-  });
-
-  test.each([
-    ['east', 'east', OUTLIVING],
-    ['east', undefined, OUTLIVING],
-    ['east', 'west', undefined],
-    [undefined, 'west', OUTLIVING],
-  ])(
-    'of a workload for the cluster %p give a Namespace for the cluster %p the annotations %j',
-    (own, other, expected) => {
-      const app = new App();
-      addWorkload(chartIn(app, 'app', own));
-      new ApiObject(chartIn(app, 'other', other), 'Prod', {
-        apiVersion: 'v1',
-        kind: 'Namespace',
-        metadata: { name: 'prod' },
-      });
-      expect(annotationsOf(app, 'Namespace')).toEqual(expected);
-    },
-  );
-
-  test('do not reach a Namespace with another name', () => {
-    const app = new App();
-    addNamespace(Chart.of(addWorkload(chartIn(app))), 'staging');
-    expect(annotationsOf(app, 'Namespace')).toBeUndefined();
-  });
-
-  test('leave the Namespace when the workload is removed from the app', () => {
-    const app = new App();
-    const chart = chartIn(app);
-    addNamespace(chart, 'prod', { [SYNC_OPTIONS]: 'Prune=confirm' });
-    addWorkload(chart);
-    expect(annotationsOf(app, 'Namespace')).toEqual(OUTLIVING);
-    chart.node.tryRemoveChild('db');
-    expect(annotationsOf(app, 'Namespace')).toEqual({ [SYNC_OPTIONS]: 'Prune=confirm' });
   });
 });
 

@@ -14,7 +14,6 @@ import { Part } from '../tally';
 
 /** The timeout in seconds. */
 const LIMIT = 120;
-const PAGE = '../guides/recovery.md';
 const SNAPSHOTS = { snapshot: 'snap-{ordinal-5}', ordinals: [5, 6] };
 const RESTORED = { 'data-orders-5': 'snap-0', 'data-orders-6': 'snap-1' };
 const PRUNE = '--prune -l app.kubernetes.io/name=orders --prune-allowlist=core/v1/PersistentVolumeClaim';
@@ -60,7 +59,7 @@ class Orders {
     await this.shell.succeed(`kubectl -n ${this.namespace} rollout status statefulset/orders --timeout=${LIMIT}s`);
   }
 
-  public async runPage(block: string, page = PAGE): Promise<void> {
+  public async runPage(block: string, page: string): Promise<void> {
     await ensureNamespace(this.cluster.plane.client, this.namespace);
     await this.shell.succeed(filledIn(pageBlock(page, block), this.namespace, {}));
   }
@@ -78,10 +77,8 @@ class Orders {
     );
   }
 
-  public async uids(): Promise<unknown[]> {
-    return [...(await this.list('pods')), ...(await this.list('persistentvolumeclaims'))].map(
-      ({ metadata }) => metadata.uid,
-    );
+  public async claimUids(): Promise<unknown[]> {
+    return (await this.list('persistentvolumeclaims')).map(({ metadata }) => metadata.uid);
   }
 }
 
@@ -125,15 +122,15 @@ const CASES: ReadonlyArray<readonly [description: string, run: (orders: Orders) 
     },
   ],
   [
-    'the claims are applied ahead of the set, and after the command of the page they outlast the call, with their pods',
+    'startPods: false creates the claims ahead of the pods, and after the command of the page they outlast the call',
     async (orders) => {
-      await orders.synth(SNAPSHOTS).runPage('claims-first');
+      await orders.synth({ ...SNAPSHOTS, startPods: false }).apply(PRUNE);
       deepStrictEqual([await orders.sources(), await orders.list('pods')], [RESTORED, []]);
-      await orders.apply(PRUNE);
-      const before = await orders.uids();
+      await orders.synth(SNAPSHOTS).apply(PRUNE);
+      const before = await orders.claimUids();
       await orders.runPage('keep-claims', '../reference/volume-snapshots.md');
       await orders.synth().apply(PRUNE);
-      deepStrictEqual(await orders.uids(), before);
+      deepStrictEqual(await orders.claimUids(), before);
     },
   ],
   [

@@ -7,7 +7,7 @@ import type { Library } from '../released-sources';
 
 const storage = Size.gibibytes(1);
 
-function addWebServer(lib: Library, chart: Chart, props: StatefulWorkloadProps, readOnly = false): void {
+function addWebServer(lib: Library, chart: Chart, props: StatefulWorkloadProps, readOnly = false): kplus.Container {
   const workload = new lib.StatefulWorkload(chart, 'web', {
     untracked: false,
     replicas: 2,
@@ -17,6 +17,12 @@ function addWebServer(lib: Library, chart: Chart, props: StatefulWorkloadProps, 
   const server = workload.addContainer({ image: 'nginx:1.29', ports: [{ name: 'web', number: 80 }] });
   workload.claim('www', { storage }).mount(server, '/usr/share/nginx/html', { readOnly });
   workload.addJob('warm-up', { command: ['curl', 'http://web'] });
+  return server;
+}
+
+/** The edit of the changelog. The last release has no `Keep`, and adds the annotations itself. */
+function kept(lib: Library, own?: Record<string, string>): Record<string, string> | undefined {
+  return lib.Keep?.annotations(own) ?? own;
 }
 
 export function protectedDeclarations(lib: Library): Declaration[] {
@@ -24,8 +30,19 @@ export function protectedDeclarations(lib: Library): Declaration[] {
     declaration('baseline() with runAs', (chart) => addWebServer(lib, chart, { runAs: 101 })),
     declaration('baseline() with a read-only mount', (chart) => addWebServer(lib, chart, {}, true)),
     declaration('baseline() with preventDeletion and its Namespace', (chart) => {
-      new kplus.Namespace(chart, 'Namespace', { metadata: { name: chart.namespace } });
+      new kplus.Namespace(chart, 'Namespace', { metadata: { name: chart.namespace, annotations: kept(lib) } });
       addWebServer(lib, chart, { replicas: 3, preventDeletion: true });
+    }),
+    declaration('a Namespace with sync options of its own, and a mounted PVC', (chart) => {
+      const annotations = kept(lib, { 'argocd.argoproj.io/sync-options': 'Prune=confirm', 'team': 'web' });
+      new kplus.Namespace(chart, 'Namespace', { metadata: { name: chart.namespace, annotations } });
+      const claim = new kplus.PersistentVolumeClaim(chart, 'Media', {
+        metadata: { name: 'media', annotations: kept(lib) },
+        accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_MANY],
+        storage,
+      });
+      const volume = kplus.Volume.fromPersistentVolumeClaim(chart, 'Volume', claim);
+      addWebServer(lib, chart, {}).mount('/media', volume, { readOnly: true });
     }),
     declaration('Postgres with backups and preventDeletion', (chart) => {
       new lib.Postgres(chart, 'db', {

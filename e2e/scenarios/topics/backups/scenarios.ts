@@ -5,6 +5,7 @@ import { BackupFixture, scenario } from './fixture';
 import { flatMemory } from './memory';
 import { RECOVERY } from './recovery';
 import { SECOND_ATTEMPTS } from './second-attempt';
+import { snapshotRestores } from './snapshot-restores';
 import { ETCD, MYSQL, NAME, POSTGRES, PSQL, REDIS, Subject } from './subjects';
 import { Credentials, Postgres, RestoreSource, WhenEmpty } from '../../../../src';
 import { isGone } from '../../../harness/control-plane/api-error';
@@ -266,4 +267,5 @@ export const BACKUPS: readonly Scenario[] = [
   ...RECOVERY,
   ...COPY_AND_ROLL_BACK,
   ...SECOND_ATTEMPTS,
+  snapshotRestores,
 ];

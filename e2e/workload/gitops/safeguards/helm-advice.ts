@@ -13,7 +13,7 @@ const PAGE = '../reference/helm.md';
 
 async function growAsInGuide(trial: Trial): Promise<void> {
   trial.helm.synth(trial.program(trial.safeguard.declared));
-  match((await trial.helm.helm('upgrade shop dist --dry-run=server')) ?? '', /so a rollback could delete it/);
+  match((await trial.helm.helm('upgrade shop dist --dry-run=server')) ?? '', /a rollback could delete it/);
   await trial.helm.runPage('growing-a-volume.md', 'helm-growth');
   const sizes = (await trial.live()).map(({ spec }) => spec.resources.requests.storage);
   deepStrictEqual(sizes, ['8Gi', '8Gi']);

@@ -1,7 +1,18 @@
 // What goes wrong in a deployment. Each mishap is run against each safeguard that it can affect.
 import { deepStrictEqual, doesNotMatch, ok } from 'assert';
-import { NOTHING, PREVIEW, SAFEGUARDS, Safeguard, SafeguardId, corefilePatch, protectedNamespace } from './safeguards';
-import type { Trial } from './trial';
+import { Chart } from 'cdk8s';
+import {
+  NOTHING,
+  PREVIEW,
+  SAFEGUARDS,
+  SERVER_WITH_SHARED_CLAIM,
+  Safeguard,
+  SafeguardId,
+  corefilePatch,
+  protectedNamespace,
+  withOwnStorage,
+} from './safeguards';
+import { Trial } from './trial';
 import type { AppliedBy } from '../../../../src/check/engine/settings/applied-by';
 import { waitFor } from '../../../harness/process/wait';
 import { releasedLibrary } from '../../../package/release/released-sources';
@@ -87,6 +98,27 @@ export const MISHAPS: readonly Mishap[] = [
       await trial.deploy(declared);
       await trial.whenReady(protectedNamespace(trial.name));
       deepStrictEqual(await volumes(), before);
+    },
+  },
+  {
+    id: 'moved',
+    what: 'The server moves to another app, and the first app is deleted',
+    affects: ['namespace'],
+    under: EVERY_TOOL,
+    act: async (trial, safeguard) => {
+      const namespace = protectedNamespace(trial.name);
+      await trial.install();
+      await trial.deploy(withOwnStorage);
+      const second = new Trial(trial.setting, safeguard, `${trial.name}-2`);
+      await second.prepare();
+      await second.deploy((chart, library) =>
+        SERVER_WITH_SHARED_CLAIM(new Chart(chart.node.root, 'server', { namespace }), library),
+      );
+      await trial.whenReady(namespace);
+      const pods = await trial.runningPods(namespace);
+      await trial.untilUnchanged(() => trial.pipeline.deleteApp());
+      await trial.expectAppDeleted();
+      if ((await trial.fate()) === 'kept') deepStrictEqual(await trial.runningPods(namespace), pods);
     },
   },
   {
@@ -180,13 +212,24 @@ export const MISHAPS: readonly Mishap[] = [
   {
     id: 'replaced',
     what: 'It is replaced without its annotations, and then removed',
-    affects: PREEXISTING,
+    affects: ['corefile', 'custom'],
     under: HELM,
     exception: 'reference/helm.md#before-an-object-leaves-a-release',
     act: async (trial) => {
       await trial.install();
       await trial.replaceObject();
       commandsOfDiff(trial);
+      await remove(trial);
+    },
+  },
+  {
+    id: 'recreated',
+    what: 'It is replaced without its annotations, and then removed',
+    affects: ['grown', 'restored'],
+    under: HELM,
+    act: async (trial) => {
+      await trial.install();
+      await trial.replaceObject();
       await remove(trial);
     },
   },
@@ -200,6 +243,18 @@ export const MISHAPS: readonly Mishap[] = [
       await trial.replaceObject();
       for (const command of commandsOfDiff(trial)) await trial.helm.shell.succeed(command);
       await remove(trial);
+    },
+  },
+  {
+    id: 'rolled-away',
+    what: 'It is replaced, and then leaves by `helm rollback`',
+    affects: ['grown'],
+    under: HELM,
+    exception: 'reference/helm.md#before-an-object-leaves-a-release',
+    act: async (trial) => {
+      await trial.install();
+      await trial.replaceObject();
+      deepStrictEqual(await trial.helm.helm('rollback shop 1'), undefined);
     },
   },
   {

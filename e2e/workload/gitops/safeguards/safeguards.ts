@@ -56,39 +56,55 @@ export function protectedNamespace(namespace: string): string {
   return `${namespace}-data`;
 }
 
+/** Releases up to 0.16.0 have no `Keep`, and add the annotations themselves. */
+function keptBy(library: Library): Record<string, string> | undefined {
+  return library.Keep?.annotations();
+}
+
 /** Declares the Namespace for the data in a chart of its own, and returns a chart for that namespace. */
-function withOwnNamespace(chart: Chart): Chart {
+function withOwnNamespace(chart: Chart, annotations?: Record<string, string>): Chart {
   const namespace = protectedNamespace(chart.namespace!);
   const app = chart.node.root;
   new ApiObject(new Chart(app, 'namespaces'), 'data', {
     apiVersion: 'v1',
     kind: 'Namespace',
-    metadata: { name: namespace },
+    metadata: { name: namespace, annotations },
   });
   return new Chart(app, 'server', { namespace });
 }
 
-/** A server with default settings and a backup PVC, whose pods also mount a PVC of the app. */
-function serverInOwnNamespace(ofApp: Chart, library: Library): void {
-  const chart = withOwnNamespace(ofApp);
-  const shared = new kplus.PersistentVolumeClaim(chart, 'Shared', {
-    metadata: { name: 'shared' },
+/** The Namespace for the data, and a PVC in it. Returns a chart for that namespace. */
+export function withOwnStorage(ofApp: Chart, library: Library): Chart {
+  const chart = withOwnNamespace(ofApp, keptBy(library));
+  new kplus.PersistentVolumeClaim(chart, 'Shared', {
+    metadata: { name: 'shared', annotations: keptBy(library) },
     accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_MANY],
     storage: Size.gibibytes(1),
   });
+  return chart;
+}
+
+/** A server with default settings and a backup PVC, whose pods also mount that PVC. */
+export const SERVER_WITH_SHARED_CLAIM: Declare = (chart, library) => {
+  const shared = kplus.PersistentVolumeClaim.fromClaimName(chart, 'SharedClaim', 'shared');
   const volume = kplus.Volume.fromPersistentVolumeClaim(chart, 'SharedVolume', shared, { name: 'shared' });
   postgres(chart, library, { backup: BACKUPS }).container.mount('/shared', volume, { readOnly: true });
-}
+};
 
 /** As the guide declares it. */
 export const PREVIEW: Declare = (chart, library) => DELETES_CLAIMS(withOwnNamespace(chart), library);
+
+export function restoredServer(startPods: boolean): Declare {
+  return (chart, library) =>
+    postgres(chart, library).workload.restoreClaims('data', { snapshot: 'friday', ordinals: [0], startPods });
+}
 
 /** The worst case: deleting either the StatefulSet or its Namespace deletes the data. */
 function protectedServer(chart: Chart, library: Library): void {
   // Releases up to 0.12.0 have only the deprecated prop.
   const protection = library.Postgres === checkout.Postgres ? { preventDeletion: true } : { deletionProtection: true };
   const workload = { ...protection, claimRetention: { whenDeleted: library.ClaimRetention.DELETE } };
-  postgres(withOwnNamespace(chart), library, { workload });
+  postgres(withOwnNamespace(chart, keptBy(library)), library, { workload });
 }
 
 /** @param fetched the ConfigMap that the user has saved */
@@ -137,7 +153,7 @@ export const SAFEGUARDS: readonly Safeguard[] = [
   {
     id: 'namespace',
     title: 'Namespace and mounted PVC',
-    declared: serverInOwnNamespace,
+    declared: (chart, library) => SERVER_WITH_SHARED_CLAIM(withOwnStorage(chart, library), library),
     removed: NOTHING,
     paths: (ofApp) => {
       const namespace = protectedNamespace(ofApp);
@@ -149,8 +165,7 @@ export const SAFEGUARDS: readonly Safeguard[] = [
   {
     id: 'restored',
     title: 'PVC of `restoreClaims()`',
-    declared: (chart, library) =>
-      postgres(chart, library).workload.restoreClaims('data', { snapshot: 'friday', ordinals: [0] }),
+    declared: restoredServer(true),
     removed: postgres,
     paths: (namespace) => claims(namespace, 'data-db-0'),
   },

@@ -2,7 +2,7 @@ import { match, ok } from 'assert';
 import { ApiObject, Chart } from 'cdk8s';
 import { HelmPipeline } from './helm-pipeline';
 import { Pipeline, Program, synthesize } from './pipeline';
-import { Declare, Safeguard, protectedNamespace } from './safeguards';
+import { Declare, Safeguard, protectedNamespace, restoredServer } from './safeguards';
 import type { AppliedBy } from '../../../../src/check/engine/settings/applied-by';
 import { DEFAULT_SETTINGS } from '../../../../src/check/engine/settings/settings';
 import type { Change } from '../../../../src/diff/changes/change';
@@ -78,10 +78,7 @@ export class Trial {
       await this.deploy(removed, library);
       await this.remember();
     }
-    if (id === 'restored' && this.setting.appliedBy === 'flux') {
-      const claims = this.objectsOf(declared).filter(({ kind }) => kind === 'PersistentVolumeClaim');
-      await this.setting.plane.apply(claims, { fieldManager: 'kubectl' });
-    }
+    if (id === 'restored' && this.setting.appliedBy === 'flux') await this.deploy(restoredServer(false), library);
     await this.deploy(declared, library);
     await this.remember();
     await this.whenProtected();
@@ -119,6 +116,14 @@ export class Trial {
   public async whenReady(inNamespace: string): Promise<void> {
     const set = `/apis/apps/v1/namespaces/${inNamespace}/statefulsets/db`;
     await waitFor(`the pods of ${set}`, LIMIT, async () => (await this.find(set))?.status?.readyReplicas === 2, 500);
+  }
+
+  /** The UIDs of the server's pods, without those that are being deleted. */
+  public async runningPods(inNamespace: string): Promise<string[]> {
+    const found = await Promise.all(
+      [0, 1].map((ordinal) => this.find(`/api/v1/namespaces/${inNamespace}/pods/db-${ordinal}`)),
+    );
+    return uids(found.flatMap((pod) => pod ?? []));
   }
 
   public async whenExpanded(): Promise<void> {

@@ -11,7 +11,7 @@ import {
   REPLICAS_ANNOTATION,
   VERSION_ANNOTATION,
 } from '../../../model/identity/labels';
-import { HELM_GUARD_ANNOTATION } from '../../../model/objects/helm-policy';
+import { HELM_GUARD_ANNOTATION, RENDERED_CLAIMS_ANNOTATION } from '../../../model/objects/helm-policy';
 import type { FieldPath, Json } from '../../../model/values/json';
 import type { Severity } from '../../../rules/rule';
 import { causing, type Message, withPrefix } from '../../../text/message';
@@ -38,7 +38,13 @@ const READ = [
   IMAGES_ANNOTATION,
 ];
 /** Annotations that no rule reads, but the API server (for deletion protection), Helm or `diff` does. */
-const READ_ELSEWHERE = [ALLOW_DELETION_ANNOTATION, CLASS_ANNOTATION, HELM_GUARD_ANNOTATION, VERSION_ANNOTATION];
+const READ_ELSEWHERE = [
+  ALLOW_DELETION_ANNOTATION,
+  CLASS_ANNOTATION,
+  HELM_GUARD_ANNOTATION,
+  RENDERED_CLAIMS_ANNOTATION,
+  VERSION_ANNOTATION,
+];
 const PREFIX = IGNORE_ANNOTATION.slice(0, IGNORE_ANNOTATION.indexOf('/') + 1);
 
 /** Finds acknowledgements and other annotations of ours that have no effect. */

@@ -289,6 +289,7 @@ export class ServerSet {
       metadata: { ...workload.metadata, name: nameOfSet },
       _ofServer: {
         roomOf: (volume) => roomFor(this, this.volumeContents.get(volume) ?? 'small'),
+        mirrored: (image) => this.mirrored(image),
         backupClaim: this.props.backup?.storage && backupsName(nameOfSet),
       },
       acknowledge: {

@@ -71,7 +71,7 @@ const EDITS: Edits = {
   databaseJobs: 'it needs addDatabase(), and has the options of the helper pods of backup',
   disruption: [[KAFKA, Disruption.keepAtLeast(2)]],
   engine: IMMUTABLE,
-  external: [[having(KAFKA, { tls }), { host: 'kafka-{ordinal}.example.org' }]],
+  external: [[having(KAFKA, { tls }), { host: 'kafka-{ordinal}.example.org', sourceRanges: ['203.0.113.0/24'] }]],
   growTo: 'it needs bound PVCs, which the part gitops has',
   image: [[POSTGRES, 'example.org/postgres:17.11']],
   initScripts: [[POSTGRES, { 'a.sql': 'SELECT 1;' }]],

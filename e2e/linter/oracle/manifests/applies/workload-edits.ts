@@ -132,7 +132,11 @@ const CONTAINER: ValuesOf<kplus.ContainerProps> = {
   workingDir: ['/data'],
 };
 
-const BALANCED = { type: kplus.ServiceType.LOAD_BALANCER, ports: [WEB.name, TCP.name] };
+const BALANCED = {
+  type: kplus.ServiceType.LOAD_BALANCER,
+  sourceRanges: ['203.0.113.0/24'],
+  ports: [WEB.name, TCP.name],
+};
 const CLIENT_SERVICES: readonly ClientServiceOptions[] = [
   NOTES,
   DUAL_STACK,
@@ -209,7 +213,12 @@ export function workloadHistories(): History[] {
     program({ container: { ports }, extend: (each) => each.addPeerServices() });
   const external = (nodePortBase?: number) =>
     program({
-      extend: (each) => each.addExternalServices({ port: 'web', host: 'db-{ordinal}.example.org', nodePortBase }),
+      extend: (each) =>
+        each.addExternalServices({
+          port: 'web',
+          host: 'db-{ordinal}.example.org',
+          ...(nodePortBase ? { nodePortBase } : { sourceRanges: BALANCED.sourceRanges }),
+        }),
     });
   const withPolicy = (restrictEgress: boolean) =>
     program({ extend: (each) => each.addNetworkPolicy({ restrictEgress }) });

@@ -64,6 +64,7 @@ export function fullWorkload(): any[] {
   store.mount('/tmp/store', kplus.Volume.fromEmptyDir(chart, 'Tmp', 'tmp'));
   workload.addClientService({
     type: kplus.ServiceType.LOAD_BALANCER,
+    sourceRanges: ['203.0.113.0/24'],
     ports: ['http'],
     externalTrafficPolicy: ExternalTrafficPolicy.LOCAL,
     sticky: true,

@@ -168,7 +168,7 @@ export function declareKafka(more: Partial<KafkaProps> = {}): Driver['declare'] 
       settings: KAFKA_SETTINGS,
       resources: { memory: { request: Size.mebibytes(768) } },
       rackFromZone: true,
-      external: props.tls && { host: hostIn(chart.namespace) },
+      external: props.tls && { host: hostIn(chart.namespace), sourceRanges: ['0.0.0.0/0'] },
       ...props,
       ...more,
     });
