@@ -124,6 +124,12 @@ describe('addPodFile()', () => {
     },
   );
 
+  test('accepts in literals an offset with spaces, as the warning about that typo suggests', () => {
+    const { chart } = withFile('{fqdn} {ordinal + 1}', {}, { literals: ['{ordinal + 1}'] });
+    const { data } = Testing.synth(chart).find(({ kind }) => kind === 'ConfigMap');
+    expect(data['db-0_etc_db.conf']).toBe('db-0.db.prod.svc.cluster.local {ordinal + 1}');
+  });
+
   test('needs no literals for distinctive placeholders, or for the variables of a program', () => {
     expect(files('{fqdn} {ordinal+1} {serviceFqdn} ${name} %{host} {{id}} {shard}')['db-0_etc_db.conf']).toBe(
       'db-0.db.prod.svc.cluster.local 1 db.prod.svc.cluster.local ${name} %{host} {{id}} {shard}',

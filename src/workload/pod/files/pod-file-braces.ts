@@ -4,7 +4,8 @@ import { differsByTypo } from '../../../text/nearest';
 import type { DeclarationProblem } from '../../stages/problem';
 
 const WARNING = { severity: 'warning', acknowledgeable: true } as const;
-const WORD_IN_BRACES = /^\{[^{}\s]+\}$/;
+/** The warning about a typo suggests listing `{ordinal + 1}`, so an offset may have spaces. */
+const WORD_IN_BRACES = /^\{[^{}\s]+( ?[+-] ?\d+)?\}$/;
 
 /**
  * Reports words in braces that `addPodFile()` may treat differently from what the user means.
