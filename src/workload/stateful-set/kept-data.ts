@@ -5,6 +5,7 @@ import type { IConstruct } from 'constructs';
 import { deletesItsClaims, mountedClaimNames, usesClaims } from './claim-use';
 import { keptPreviewProblems } from './kept-previews';
 import { isInClusterOf } from './never-pruned';
+import { OUTLIVES_APP } from '../../model/identity/labels';
 import { isDecidedForEveryTool, undecidedKeepOptions } from '../../model/objects/storage/keep-annotations';
 import { type Json, isSame } from '../../model/values/json';
 import { KEEP_MISSING } from '../../rules/rule';
@@ -83,7 +84,9 @@ function lineFor({ kind, metadata }: Json, origin: ApiObject): string {
   // `Helm` is an `Include` too.
   const isIncluded = 'apiObjects' in origin.node.scope! && origin.node.scope !== origin.chart;
   const isPatched = !isSame(declared ?? {}, metadata.annotations ?? {});
-  if (isIncluded || isPatched || origin.kind !== kind) {
+  // `addAnnotation()` replaces the sync options that `Keep.annotations()` has returned.
+  const isReplaced = Object.keys(OUTLIVES_APP).every((key) => declared?.[key] !== undefined);
+  if (isIncluded || isPatched || isReplaced || origin.kind !== kind) {
     return `after declaring it, call Keep.annotate(chart, '${kind}', '${metadata.name}') for the chart ${origin.chart.node.path}`;
   }
   const line = declared ? 'Keep.annotations({ /* its annotations so far */ })' : 'Keep.annotations()';

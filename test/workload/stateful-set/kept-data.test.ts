@@ -312,6 +312,18 @@ describe.each([App, FastApp])('Keep.annotate() in a %p', (AppClass) => {
     expect([byName.prod, byName.other]).toEqual([KEPT, undefined]);
   });
 
+  test('is what the error asks for if addAnnotation() replaces the sync options of Keep.annotations()', () => {
+    const options = 'argocd.argoproj.io/sync-options';
+    const app = appWith((chart) => {
+      addNamespace(chart, Keep.annotations()).metadata.addAnnotation(options, 'ServerSideApply=true');
+      withTemplate(chart);
+    }, AppClass);
+    expect(() => app.synthYaml()).toThrow("call Keep.annotate(chart, 'Namespace', 'prod') for the chart app");
+    Keep.annotate(app.charts[0], 'Namespace', 'prod');
+    const { metadata } = objectsOf(app).find(({ kind }) => kind === 'Namespace');
+    expect(metadata.annotations).toEqual({ ...KEPT, [options]: 'ServerSideApply=true,Prune=false,Delete=false' });
+  });
+
   test('refuses a name that the scope does not have', () => {
     const app = appWith(included, AppClass);
     expect(() => Keep.annotate(app.charts[0], 'Namespace', 'prd')).toThrow(
