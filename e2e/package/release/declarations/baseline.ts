@@ -1,5 +1,5 @@
 // Declarations with pods with PodDefaults.baseline(), and preventDeletion.
-import { Chart, Cron, Size } from 'cdk8s';
+import { ApiObject, Chart, Cron, JsonPatch, Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { Declaration, declaration } from './servers';
 import type { StatefulWorkloadProps } from '../../../../src';
@@ -43,6 +43,17 @@ export function protectedDeclarations(lib: Library): Declaration[] {
       });
       const volume = kplus.Volume.fromPersistentVolumeClaim(chart, 'Volume', claim);
       addWebServer(lib, chart, {}).mount('/media', volume, { readOnly: true });
+    }),
+    declaration('preventDeletion, and a Namespace with other sync options', (chart) => {
+      const annotations = kept(lib, { 'argocd.argoproj.io/sync-options': 'ServerSideApply=true' });
+      new kplus.Namespace(chart, 'Namespace', { metadata: { name: chart.namespace, annotations } });
+      addWebServer(lib, chart, { replicas: 3, preventDeletion: true });
+    }),
+    declaration('a Namespace whose annotations come from a JSON patch', (chart) => {
+      const namespace = new kplus.Namespace(chart, 'Namespace', { metadata: { name: chart.namespace } });
+      ApiObject.of(namespace).addJsonPatch(JsonPatch.add('/metadata/annotations', { team: 'web' }));
+      lib.Keep?.annotate(chart, 'Namespace', chart.namespace!);
+      addWebServer(lib, chart, {});
     }),
     declaration('Postgres with backups and preventDeletion', (chart) => {
       new lib.Postgres(chart, 'db', {

@@ -11,6 +11,7 @@ import { podFileDeclarations } from './pod-files';
 import { serverDeclarations } from './recoveries';
 import { rootDeclarations } from './root';
 import type { Declaration } from './servers';
+import { upgradeDeclarations } from './upgrade-steps';
 import type { Library } from '../released-sources';
 
 const TOPICS = [
@@ -24,6 +25,7 @@ const TOPICS = [
   protectedDeclarations,
   helperDeclarations,
   dnsDeclarations,
+  upgradeDeclarations,
 ];
 
 export function allDeclarations(library: Library): Declaration[] {
