@@ -51,6 +51,6 @@ export function prunable(
     fix:
       prop === 'preventDeletion'
         ? `${annotate}, and let no patch or overlay replace these values`
-        : `write preventDeletion in place of deletionProtection; if your cdk8s app does not declare the Namespace, also ${annotate}`,
+        : `write preventDeletion in place of deletionProtection, and ${annotate}`,
   };
 }

@@ -4,6 +4,7 @@ import {
   CoreDnsPatchProps,
   DnsPlatform,
   DnsScope,
+  Keep,
   StatefulWorkload,
   StatefulWorkloadProps,
 } from '../../../src';
@@ -131,10 +132,11 @@ describe('protection-survives-prune', () => {
     'warns in a synth only if a JSON patch overrules the annotations of a Namespace in %s chart',
     (which) => {
       const { app, chart, found } = declare();
-      const namespace = new ApiObject(which === 'another' ? new Chart(app, 'other') : chart, 'Prod', NAMESPACE);
+      const kept = { ...NAMESPACE, metadata: { name: 'prod', annotations: Keep.annotations() } };
+      const namespace = new ApiObject(which === 'another' ? new Chart(app, 'other') : chart, 'Prod', kept);
       app.synthYaml();
       expect(found('protection-survives-prune')).toEqual([]);
-      namespace.addJsonPatch(JsonPatch.add('/metadata/annotations', { 'helm.sh/resource-policy': 'delete' }));
+      namespace.addJsonPatch(JsonPatch.replace('/metadata/annotations/helm.sh~1resource-policy', 'delete'));
       app.synthYaml();
       expect(found('protection-survives-prune')).toMatchObject([{ severity: 'warning' }]);
     },
