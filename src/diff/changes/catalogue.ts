@@ -60,6 +60,11 @@ export const CATALOGUE = {
     `${CHANGES}#if-you-have-moved-a-deployment`,
   ),
   'diff-replicas-down': mayBeHazard('Scale-down', 'the number of pods goes down', `${HAZARDS}#change-the-members`),
+  'diff-replicas-with-list': mayBeHazard(
+    'Scale-down that needs two merges',
+    'pods with shards leave a peer list and stop in the same change',
+    `${SCALING}#remove-pods-that-hold-shards`,
+  ),
   'diff-replicas-up': mayBeHazard('Scale-up', 'the number of pods goes up', `${HAZARDS}#change-the-members`),
   'diff-replicas-removed': mayBeHazard('Removed replicas', 'replicas is removed, so one pod remains', SCALING),
   'diff-ordinals-start': mayBeHazard(

@@ -21,6 +21,7 @@ import { formatField } from '../changes/field';
 import { withHiddenWords } from '../changes/field-name';
 import type { Procedure } from '../changes/procedure';
 import type { Forecast } from '../results/comparison';
+import { TWO_MERGES } from '../stateful-sets/spec';
 
 /** The words with which reports name a field. */
 const FIELD_WORDS: ReadonlySet<string> = new Set(
@@ -69,6 +70,8 @@ class ValueFilter {
     // Which of these sentences applies depends on the settings, so the second run may not produce it.
     const memberships = SOFTWARE.flatMap(({ upgrades }) => upgrades().membership ?? []);
     this.safe.add(memberships.map(({ shrinks, grows = '' }) => [shrinks, grows].map((each) => each.split(CLAUSE_END))));
+    // Nor does it see the lists of pods.
+    this.safe.add(TWO_MERGES.split(CLAUSE_END));
   }
 
   of({

@@ -1,6 +1,7 @@
 import { blockedUpdate } from './blocked-update';
 import { isProtected } from './kept-sets';
 import type { Transition } from './procedures';
+import { shrinksWithItsList } from './shrinking-lists';
 import { type Scaling, type SetChange, changesOfSet, releasedPods, restartsOf, stopsAllAtOnce } from './spec';
 import { namespaceOf } from '../../model/objects/object-set';
 import { lowestOfAutoscaler } from '../../model/objects/scale';
@@ -103,7 +104,8 @@ function losesGrownClaim(set: Json, name: string, { before, after }: Renderings)
 
 function changedScaling(old: Json, next: Json, renderings: Renderings): Scaling {
   const [oldSet, newSet] = [renderings.before.viewOf(old), renderings.after.viewOf(next)];
-  return oldSet.spec.replicas === newSet.spec.replicas ? {} : scalingOf(oldSet, newSet);
+  if (oldSet.spec.replicas === newSet.spec.replicas) return {};
+  return { ...scalingOf(oldSet, newSet), shrinksWithList: shrinksWithItsList(newSet, renderings) };
 }
 
 export function scalingOf(oldSet: SetView, newSet: SetView): Scaling {

@@ -52,6 +52,19 @@ test.each<[string, number, () => Change]>([
   expect(hidden).toEqual(shown);
 });
 
+test('hidden values keep the advice to make two merges, but not the list that is its reason', () => {
+  const [old, next] = [4, 3].map((replicas) => {
+    const ring = Array.from({ length: replicas }, (_, ordinal) => `db-${ordinal}.db:80/sunshine`).join(',');
+    const objects: any[] = shards(replicas);
+    objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0].args = [`--ring=${ring}`];
+    return objects;
+  });
+  const hidden = compared([old, next], true);
+  const { message } = hidden.changes.find(({ ruleId }) => ruleId === 'diff-replicas-with-list')!;
+  expect(message).toMatch(/^removes db-3; a list of the pods loses them .*; make two merges: /);
+  expect(JSON.stringify([hidden, hidden.entries()])).not.toContain('sunshine');
+});
+
 test('steps that quote more than the address of a pod are left out', () => {
   const [old, next] = scaled('Etcd', 5, 3).map((objects) =>
     JSON.parse(JSON.stringify(objects).replaceAll('cluster.local', 'sunshine.example')),

@@ -44,6 +44,23 @@ describe('a change that lowers replicas and shortens a list of the pods', () => 
   const [FIVE, THREE] = [{ writers: 5 }, { replicas: 3, writers: 3 }];
 
   test.each<[string, State, State]>([
+    ['in a file of the pods', FIVE, THREE],
+    ['in the arguments of another workload', { readers: true }, { replicas: 3, readers: true }],
+    ['beside a Job that names all pods', { ...FIVE, job: [0, 1, 2, 3, 4] }, THREE],
+    ['after only one of the two pods has left it', { writers: 4 }, THREE],
+  ])('gets the advice to make two merges, and no steps, if the list is %s', (_, old, next) => {
+    expect(hazardsOf(old, next)).toMatchObject([
+      {
+        ruleId: 'diff-replicas-with-list',
+        severity: 'error',
+        message: expect.stringMatching(/^removes db-3, db-4; a list of the pods loses them .* make two merges/),
+        page: expect.stringMatching(/scaling\.md#remove-pods-that-hold-shards$/),
+        procedure: [],
+      },
+    ]);
+  });
+
+  test.each<[string, State, State]>([
     ["the writers' list has lost them earlier", { writers: 3 }, THREE],
     ["only the readers' list loses them now", { writers: 3, readers: true }, { ...THREE, readers: true }],
     ['a Job has drained them', { readers: true, job: [3, 4] }, { replicas: 3, readers: true }],
@@ -55,6 +72,12 @@ describe('a change that lowers replicas and shortens a list of the pods', () => 
         message: expect.stringContaining('diff cannot see whether their data has moved'),
       },
     ]);
+  });
+
+  test('is not accepted by the annotation that accepts the second merge', () => {
+    const [[squashed], [second]] = [hazardsOf(FIVE, THREE), hazardsOf({ writers: 3 }, THREE)];
+    expect(second.accept!.annotation).toContain('diff-replicas-down');
+    expect(squashed.accept!.annotation).not.toContain('diff-replicas-down');
   });
 
   test('keeps its id and its steps for a quorum', () => {

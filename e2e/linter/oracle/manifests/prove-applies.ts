@@ -290,7 +290,7 @@ function contradictions(
     problems.push(`the pod template ${hasNewTemplate ? 'changes' : 'stays'}, but diff says the opposite`);
   }
   const announcesFewerPods = changes.some(({ ruleId }) =>
-    ['diff-replicas-down', 'diff-replicas-removed'].includes(ruleId),
+    ['diff-replicas-down', 'diff-replicas-with-list', 'diff-replicas-removed'].includes(ruleId),
   );
   if (stored.spec.replicas < before.spec.replicas && !announcesFewerPods) {
     problems.push('pods are removed, but diff does not say so');

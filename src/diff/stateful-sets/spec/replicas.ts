@@ -14,6 +14,10 @@ import { whyNotJoining } from '../../data/members';
 import { pageFor } from '../../data/page';
 
 const SHRINK_BY_MERGES = manualPage('guides/scaling.md#remove-pods-that-hold-shards');
+/** The advice for pods that leave a list and stop at once. It quotes nothing, so a report without values shows it too. */
+export const TWO_MERGES =
+  'a list of the pods loses them in the same change, so they stop before their shards have moved, and while writers may still have the old list; ' +
+  "make two merges: first take these pods out of the writers' list or drain them, and lower replicas only when their data has moved";
 
 /** The effect of changing `spec.replicas`. */
 export function judgeReplicas(change: SetChange, { from, to }: Difference): Classification {
@@ -67,6 +71,8 @@ export function judgeScaleDown(change: SetChange, from: number, to: number): Cla
     return inPlace('diff-replicas-down', `${what}; the StatefulSet stores no data`);
   }
 
+  if (change.shrinksWithList && !podsVote && !members) return needsTwoMerges(change, removed);
+
   const losesMajority = podsVote && from > 1 && removed.length > tolerated(from);
   const loss = losesMajority ? `${what}; a majority of the ${from} members is removed at once` : what;
   if (members && keepsPods) {
@@ -82,6 +88,11 @@ export function judgeScaleDown(change: SetChange, from: number, to: number): Cla
   if (!keepsPods) return hazard('diff-replicas-down', what, 'warning');
   if (holdsShards) return hazard('diff-replicas-down', what + (podsVote ? adviceOnMembers(change, podsVote) : ''));
   return hazard('diff-replicas-down', what + adviceOnMembers(change, podsVote), 'warning');
+}
+
+function needsTwoMerges(change: SetChange, removed: readonly number[]): Classification {
+  const message = `removes ${podNames(change.name, removed)}; ${TWO_MERGES}${effectOnClaims(change, removed)}`;
+  return { ...hazard('diff-replicas-with-list', message), page: SHRINK_BY_MERGES };
 }
 
 /** The end of a message about a scale-down after which some pods remain. */

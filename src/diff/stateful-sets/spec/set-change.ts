@@ -12,6 +12,8 @@ export interface Scaling {
   readonly members?: ServerWithMembers;
   /** The server after the change, if it keeps a list of its members. */
   readonly newMembers?: ServerWithMembers;
+  /** Whether pods with shards leave a peer list and `replicas` in the same change. */
+  readonly shrinksWithList?: boolean;
 }
 
 /** A StatefulSet before and after a change, with its defaults. */
