@@ -2,6 +2,9 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { runPart, succeeds } from './run-parts';
 import { PARTS, scenarioRunner } from '../../../projenrc/test-parts';
+import { whyNotRecorded } from '../../scenarios/runner/recording';
+import { CLUSTER_VERSIONS } from '../build/programs';
+import { runningCluster } from '../cluster/cluster-state';
 import { CANNOT_RUN } from '../ledger/cannot-run';
 import { Checkout } from '../ledger/checkout';
 import { allSlowTests } from '../ledger/slow-tests';
@@ -22,7 +25,7 @@ function minutesIn(text: string): number {
 function optionsOf(args: readonly string[]): Options {
   return new Command('npm run test:all --')
     .description('Lists the parts, scenarios and faults that have not passed with this version.')
-    .option('--stale', 'without --minutes, this only says what is left and how long that will take')
+    .requiredOption('--stale', 'without --minutes, this only says what is left and how long that will take')
     .option('--minutes <number>', 'run them, the oldest first, and begin none after this time', minutesIn)
     .option('--since <commit>', 'also count the runs before this commit as stale')
     .addOption(new Option('--check', 'run nothing, and fail if a test is stale').conflicts('minutes'))
@@ -47,6 +50,9 @@ async function runFor(minutes: number, demand: Demand, checkout: Checkout): Prom
   if (checkout.hasChanges || process.env.E2E_RECORD === '0') {
     throw new Error('the results would not be recorded; commit the changes of this checkout, and unset E2E_RECORD');
   }
+  const cluster = process.env.E2E_KUBECONFIG ? undefined : (runningCluster() ?? { version: CLUSTER_VERSIONS[0] });
+  const reason = whyNotRecorded(cluster);
+  if (reason !== undefined) throw new Error(`a run of the scenarios would not be recorded, because ${reason}`);
   const end = new Date(Date.now() + minutes * 60_000);
   const tried = new Set<string>();
   let hasFailed = false;
@@ -68,7 +74,8 @@ async function passes(batch: readonly TimedTest[], end: Date): Promise<boolean> 
   const [{ kind, name }] = batch;
   if (kind === 'part') return (await runPart(PARTS.find((part) => part.name === name)!)).passed;
   const entries = batch.map(idOf).join();
-  return succeeds(scenarioRunner('--entries', entries, '--at-once', `${AT_ONCE[kind]}`, '--until', end.toISOString()));
+  const atOnce = Math.min(AT_ONCE[kind], runningCluster()?.groups.length ?? Infinity);
+  return succeeds(scenarioRunner('--entries', entries, '--at-once', `${atOnce}`, '--until', end.toISOString()));
 }
 
 function whyStale({ last, hasPassed }: TimedTest): string {

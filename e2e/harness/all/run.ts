@@ -20,7 +20,7 @@ async function runParts(parts: readonly ChosenPart[]): Promise<number> {
 /** The help and `--stale` load every scenario, which a run of one part should not wait for. */
 async function main(args: readonly string[]): Promise<number> {
   /* eslint-disable @typescript-eslint/no-require-imports */
-  if (args[0]?.startsWith('-') && args.includes('--stale')) {
+  if (/^--(stale|minutes|since|check)\b/.test(args[0] ?? '')) {
     return (require('./run-stale') as typeof import('./run-stale')).runStale(args);
   }
   if (['--help', '-h'].includes(args[0])) {

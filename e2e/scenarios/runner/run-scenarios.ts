@@ -143,6 +143,12 @@ export async function runScenarios(options: RunOptions, ours?: ClusterState): Pr
   try {
     if (ours) await freeNodes(client, dirname(ours.kubeconfig), tell, options.group);
     const { scenarios, left } = await choice(options, client, ours !== undefined);
+    const cached = scenarios.filter(({ needsDnsCache }) => needsDnsCache);
+    if (cached.length > 0 && options.group !== undefined) {
+      throw new Error(
+        `${cached[0].name} changes the DNS of all groups; run it without --group and beside no other run`,
+      );
+    }
     const atOnce = lanes(options, scenarios.length, ours);
     const archives = new Map(
       ours ? scenarios.map((scenario) => [scenario, (scenario.images?.() ?? []).map(imageArchive)]) : [],
@@ -171,7 +177,6 @@ export async function runScenarios(options: RunOptions, ours?: ClusterState): Pr
         until: options.until,
         onResult: recorder && ((result) => recordScenario(recorder, result)),
       });
-    const cached = scenarios.filter(({ needsDnsCache }) => needsDnsCache);
     const results = await runSome(scenarios.filter((scenario) => !cached.includes(scenario)));
     if (cached.length > 0 && !asked) results.push(...(await withDnsCache(ofCluster, () => runSome(cached))));
     if (asked) {

@@ -191,7 +191,9 @@ async function keepsLastCleanBackup({ released, server }: Stage): Promise<void> 
   const [clean, marked] = backupsIn(server.filesOn(CLAIM));
   ok(server.filesOn(CLAIM).includes(`${marked}.empty-tables`), 'the release has not marked its backup');
 
-  await server.start(thisCheckout, props);
+  // The marked dump ends with a warning, which must not keep it from loading.
+  await server.loseDisks();
+  await server.start(thisCheckout, { ...props, restoreFrom: thisCheckout.RestoreSource.fromClaim(CLAIM, marked) });
   await backUpBesideImport(server);
   const ofRelease = server.filesOn(CLAIM).filter((name) => name === clean || name.startsWith(marked));
   deepStrictEqual(ofRelease, [clean]);
@@ -229,6 +231,7 @@ export const CASES: readonly Case[] = [
     opensVolumesAndBackup,
     [servers.REDIS_WITH_REPLICA, '0.3.0', '0.4.0'],
     [servers.REDIS_WITH_SENTINEL, '0.3.0', '0.4.0'],
+    [servers.VALKEY, '0.3.0'],
     [servers.POSTGRES_WITH_STANDBY, '0.3.0', '0.4.0'],
     [servers.MYSQL_WITH_REPLICA, '0.3.0', '0.4.0'],
     [servers.MARIADB, '0.5.0'],
@@ -260,6 +263,8 @@ export const CASES: readonly Case[] = [
     keepsRollback,
     [servers.REDIS, '0.5.0'],
     [servers.POSTGRES, '0.5.0'],
+    [servers.MYSQL, '0.5.0'],
+    [servers.MARIADB, '0.5.0'],
   ),
   ...cases('its marker .restored reveals a second cluster', noticesSecondCluster, [servers.REDIS, '0.6.0']),
   ...cases('its file .empty-tables keeps the last clean backup from being deleted', keepsLastCleanBackup, [

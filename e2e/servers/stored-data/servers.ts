@@ -4,7 +4,7 @@ import { JAVA_PACKAGES } from '../../harness/build/java-libraries';
 import type { Library } from '../../package/release/released-sources';
 import { KAFKA_SETTINGS } from '../../scenarios/servers/faults/drivers/kafka';
 import * as kafka from '../../scenarios/servers/kafka/kafka';
-import { VERSIONS } from '../../scenarios/servers/redis/images';
+import { VERSIONS, serverImage } from '../../scenarios/servers/redis/images';
 import * as zooKeeper from '../../scenarios/servers/zookeeper/images';
 import * as subjects from '../../scenarios/topics/backups/subjects';
 
@@ -17,6 +17,7 @@ export interface Server extends Pick<subjects.Subject, 'title' | 'images' | 'pac
 export const POSTGRES: Server = { ...subjects.POSTGRES, replicas: 1 };
 export const POSTGRES_WITH_STANDBY: Server = { ...POSTGRES, title: 'Postgres with a standby', replicas: 2 };
 export const MYSQL_WITH_REPLICA: Server = { ...subjects.MYSQL, title: 'MySQL with a replica', replicas: 2 };
+export const MYSQL: Server = { ...subjects.MYSQL, replicas: 1 };
 export const MARIADB: Server = { ...subjects.MARIADB, replicas: 1 };
 export const REDIS: Server = { ...subjects.REDIS, replicas: 1 };
 export const REDIS_WITH_SENTINEL: Server = { ...REDIS, title: 'Redis with Sentinel', replicas: 3 };
@@ -26,6 +27,14 @@ export const REDIS_WITH_REPLICA: Server = {
   title: 'Redis with a replica',
   replicas: 2,
   declare: (chart, props, library) => new library.Redis(chart, subjects.NAME, { ...props, version: VERSIONS.redis }),
+};
+
+export const VALKEY: Server = {
+  ...REDIS_WITH_REPLICA,
+  title: 'Valkey with a replica',
+  images: () => [serverImage('valkey')],
+  declare: (chart, props, library) =>
+    new library.Redis(chart, subjects.NAME, { ...props, engine: library.RedisEngine.VALKEY, version: VERSIONS.valkey }),
 };
 
 export const ETCD: Server = {

@@ -114,13 +114,7 @@ async function runFaults(
       context.step(`the time is up, so ${fault.name} and the faults after it have not run`);
       break;
     }
-    if (!isReusable && !fault.fresh) {
-      await testBed.create();
-      await testBed.verify();
-      await driver.whenFormed?.(testBed);
-      version ||= await driver.version(testBed);
-    }
-    const start = new Date();
+    let start = new Date();
     const finish = async (passed: boolean, note?: string) => {
       const [seconds, writes] = [Math.round((Date.now() - start.getTime()) / 1000), testBed.writer.confirmed.size];
       const hasPause = passed && !fault.replacesServer;
@@ -136,6 +130,14 @@ async function runFaults(
       const exists = (name: string) => applicableFaults(driver, [name]).length > 0;
       await context.recorder?.add(faultsSection(driver.id), fault.name, result, exists);
     };
+    if (!isReusable && !fault.fresh) {
+      // Every further fault would wait as long for this server, so the run ends. The ledger must not keep the last pass.
+      version = await startServer(testBed).catch(async (error: Error) => {
+        if (!(error instanceof Ended)) await finish(false);
+        throw error;
+      });
+      start = new Date();
+    }
     const expectsLoss = driver.losesWritesIn?.includes(fault.name) ?? false;
     testBed.notes.clear();
     context.step(`${fault.name}: ${fault.title}`);
@@ -165,6 +167,14 @@ async function runFaults(
     }
   }
   if (failures.size > 0) throw new Error(describeFailures(driver, failures));
+}
+
+/** Returns the version that the server reports. */
+async function startServer(testBed: TestBed): Promise<string> {
+  await testBed.create();
+  await testBed.verify();
+  await testBed.driver.whenFormed?.(testBed);
+  return testBed.driver.version(testBed);
 }
 
 /** Repeats the reason for each failed fault, because the end of the output may be all that a CI system shows. */

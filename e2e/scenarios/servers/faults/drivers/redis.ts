@@ -4,6 +4,7 @@ import { join } from 'path';
 import * as kplus from 'cdk8s-plus-28';
 import { withOneMember } from './single';
 import { Credentials, Redis, RedisEngine, RestoreSource, StatefulWorkload } from '../../../../../src';
+import { LAST_RELEASE } from '../../../../package/release/releases';
 import { wordsIn } from '../../../support/ledger';
 import { cordon, uncordon } from '../../../support/nodes';
 import { EARLIER_VERSIONS, VERSIONS, exporterImage, serverImage } from '../../redis/images';
@@ -401,6 +402,7 @@ const VALKEY_FAULTS = [
   'refused-setting',
   'patch-update',
   'killed-rewrite',
+  `from-${LAST_RELEASE}`,
 ];
 
 export const REDIS_DRIVERS: readonly Driver[] = [
