@@ -51,7 +51,7 @@ export const CATALOGUE = {
   ),
   'diff-namespace': mayBeHazard(
     'Moved StatefulSet',
-    'the StatefulSet moves to another namespace, and starts with empty volumes',
+    'a StatefulSet or a PVC moves to another namespace, and starts with empty volumes',
     STEPS,
   ),
   'diff-kind-changed': mayBeHazard(
@@ -336,6 +336,11 @@ export const CATALOGUE = {
     REPORT,
   ),
   'diff-node-port': other('Node port in use', 'another Service still has this node port', APPLY),
+  'diff-client-locked-out': mayBeHazard(
+    'Locked-out client',
+    'the NetworkPolicies no longer let a client connect to a server whose Service it names',
+    `${HAZARDS}#locked-out-clients`,
+  ),
   'diff-old-pods-cut-off': mayBeHazard(
     'Old pods without traffic',
     'the old pods lose traffic during the rollout',

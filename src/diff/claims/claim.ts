@@ -2,6 +2,7 @@ import { REFUSED, judgeResize } from './claim-size';
 import type { AppliedBy } from '../../check/engine/settings/applied-by';
 import { APP_COMPONENT, GROWN_LABEL, RESTORED_LABEL, RESTORE_RECEIPT_COMPONENT } from '../../model/identity/labels';
 import { HELM_CONDITION, hasKeepPolicy, keepCommand } from '../../model/objects/helm-policy';
+import { isKept } from '../../model/objects/pruning';
 import { missingKeepAnnotations } from '../../model/objects/storage/deletion-policies';
 import { CLASS_ANNOTATION, MARK_DEFAULT_CLASS, storageClassOf } from '../../model/objects/storage/storage-class';
 import { type Json, map } from '../../model/values/json';
@@ -73,6 +74,9 @@ function effectOfRemoval(claim: Json, appliedBy: AppliedBy | undefined, losesNam
   }
   if (appliedBy === 'helm' && (hasKeepPolicy(claim) || isLive(claim))) return effectUnderHelm(claim);
   if (missingKeepAnnotations(claim).length > 0) {
+    if ((appliedBy === 'flux' || appliedBy === 'argo-cd') && isKept(claim, appliedBy)) {
+      return `${appliedBy === 'flux' ? 'Flux' : 'Argo CD'} does not prune it, but no longer manages it`;
+    }
     return 'pruning deletes it, and also its data unless the volume is retained';
   }
   const underOthers = `Argo CD and Flux keep it, but kubectl apply --prune deletes it with its data unless you first remove its annotation ${LAST_APPLIED}`;

@@ -20,6 +20,7 @@ import { reviewNoLongerApplied } from '../gitops/no-longer-applied';
 import { reviewUnrendered } from '../gitops/unrendered';
 import type { CompareOptions } from '../manifests/compare-options';
 import { Renderings } from '../manifests/renderings';
+import { reportLostClients } from '../network-policies/lost-clients';
 import { reviewAddedJobs } from '../other-workloads/added-jobs';
 import { reportBothStrategies } from '../other-workloads/both-strategies';
 import { reportDeletingWorkloads } from '../other-workloads/deleting-workloads';
@@ -91,6 +92,7 @@ export function compare(before: readonly Json[], after: readonly Json[], options
   reportHelmKeeping(renderings, results);
   reportRemovedDependencies(renderings, results);
   reportExternalSecrets(renderings, results);
+  reportLostClients(renderings, results);
   reviewUsedObjects(renderings, results);
   reviewStayingKeys(renderings, results);
   reviewLargeObjects(renderings, results);

@@ -110,6 +110,10 @@ function keepsClaims(old: SetView, next: SetView): boolean {
   return old.claims.length === 0 && oldClaims.length > 0 && oldClaims.every((claim) => newClaims.includes(claim));
 }
 
+function toolOf(old: Json, { settings, appliedObjects }: Renderings): Renderings['settings']['appliedBy'] {
+  return settings.appliedBy ?? appliedObjects.get(old);
+}
+
 function judgeRemoval(old: Json, renderings: Renderings): Classification | undefined {
   if (old.kind === 'Deployment') return undefined;
   if (renderings.live) return judgeLiveObject(old, renderings);
@@ -117,7 +121,7 @@ function judgeRemoval(old: Json, renderings: Renderings): Classification | undef
     case 'StatefulSet':
       return setRemoved(nameOf(old), filledIn(old), pruningOf(old, renderings));
     case 'PersistentVolumeClaim':
-      return claimRemoved(old, renderings.settings.appliedBy, isInPrunedNamespace(old, renderings));
+      return claimRemoved(old, toolOf(old, renderings), isInPrunedNamespace(old, renderings));
     case 'Service':
       return judgeRemovedService(old, renderings);
     default:

@@ -143,6 +143,15 @@ describe('what Flux adds to a build', () => {
   });
 });
 
+test.each([
+  [{ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' }, 'Flux does not prune it, but no longer manages it'],
+  [{ 'argocd.argoproj.io/sync-options': 'Prune=false' }, 'pruning deletes it'],
+])('a removed PVC of Flux with the annotations %j is a hazard that says "%s"', async (annotations, effect) => {
+  const rest = { 'cluster/shop.yaml': flux(), 'apps/shop/note.yaml': NOTE };
+  const { changes } = await reportOn({ ...rest, 'apps/shop/pvc.yaml': claim('files', annotations) }, rest);
+  expect(changes[0]).toMatchObject({ ruleId: 'diff-claim-removed', message: expect.stringContaining(effect) });
+});
+
 describe('a change that deletes an invalid file', () => {
   const INVALID = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  a: |\n    b\nc\nd: : e\n';
   const REST = { 'note.yaml': NOTE };

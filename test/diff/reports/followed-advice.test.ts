@@ -121,6 +121,8 @@ const POSTGRES: Short = {
 const RECREATE = { type: 'Recreate' };
 const ofDb = (ingress: object[]) => policy('db', { podSelector: { matchLabels: { app: 'db' } }, ingress });
 const from = (podSelector: object) => ({ from: [{ podSelector }] });
+const [orders] = asDeployment({ name: 'orders', claim: 'files', env: { DB_HOST: 'client' } });
+const WITH_CLIENT = [...withPort('sql', { replicas: 1 }), service('sql'), orders];
 const naming = (...pods: string[]) =>
   policy('store', {
     podSelector: { matchLabels: { app: 'store' } },
@@ -174,6 +176,13 @@ const database = (name: string, replicas = 1) => asDeployment({ ...POSTGRES, nam
 const account = (pod: object) => rendering({ pod, env: { A: JSON.stringify(pod) } });
 
 const OTHERS: Row[] = [
+  corrected(
+    'a locked-out client',
+    'allow that connection in an ingress rule',
+    WITH_CLIENT,
+    [...WITH_CLIENT, ofDb([])],
+    [...WITH_CLIENT, ofDb([from({ matchLabels: { app: 'orders' } })])],
+  ),
   corrected(
     'a policy without the new pod',
     'add them to the policy',
