@@ -17,14 +17,15 @@ const REFERENCE = /^\$(?:\w+|\(\w+\)|\{\w+(?:[#%][^\s}]*)?\})/;
 export const PLAIN_DIRECTORY = /^--?m?dir(ectory)?$/;
 /** The words of a name that show that its directory has no data. */
 const OTHER_CONTENT =
-  /\b(log(s|ging)?|te?mp|scratch|cache|conf(ig(uration)?)?|certs?|tls|ssl|plugins?|backups?|sock(ets?)?|pid|lock|pprof|profile|heap ?dump|route|context)(dir(ectory)?|path|file|folder)?\b/;
+  /\b(log(s|ging)?|te?mp|scratch|cache|conf(ig(uration)?)?|certs?|tls|ssl|plugins?|backups?|sock(ets?)?|pid|lock|pprof|profile|heap ?dump|route|context|check)(dir(ectory)?|path|file|folder)?\b/;
 /** These logs are data. */
 const LOG_OF_CHANGES = /\b(raft|wal|commit|redo|bin|txn?|transaction) ?logs?/;
 /** Programs of a script whose options are no settings of the server. */
 const FILE_TOOL =
   /^(\[\[?|test|cd|ls|du|df|stat|find|mkdir|rm|rmdir|chown|chgrp|chmod|cp|mv|ln|install|rsync|tar|mountpoint|echo|printf)$/;
 const FILE_URL = /(?<![\w.-])([\w.-]+)["']?[ \t:=]+["']?(?:jdbc:\w+:)?(?:file|sqlite3?):\/*(\/[\w./@-]+)/g;
-const PATH_WITHOUT_EXTENSION = /^(?:\/[\w.@-]+)*\/[\w@-]+\/?$/;
+const OPTION_OR_SHELL = /^-[^=]*$|\b(ba|da|a)?sh$/;
+const BARE_PATH = /^(?:\/[\w.@-]+)*\/[\w@-]+\/?$/;
 
 export interface NamedPath extends Value {
   /** The reference that names a subdirectory of `value`, if the path goes on with one. */
@@ -57,7 +58,7 @@ export function namedPaths(container: ComparedContainer): NamedPath[] {
 export function barePaths(container: ComparedContainer): Value[] {
   const urls = [...container.text.matchAll(FILE_URL)].filter(([, name]) => !namesOtherContent(name));
   const [program = '', ...args] = container.commands.at(-1)?.words.map(({ word }) => word) ?? [];
-  const positional = args.filter((word, i) => PATH_WITHOUT_EXTENSION.test(word) && !/^-[^=]*$/.test(args[i - 1]));
+  const positional = args.filter((word, i) => BARE_PATH.test(word) && !OPTION_OR_SHELL.test(args[i - 1] ?? program));
   const paths = [...urls.map(([, , path]) => path), ...(FILE_TOOL.test(baseName(program)) ? [] : positional)];
   return paths.filter((path) => !namesOtherContent(path)).map((path) => ofContainer(container, path));
 }

@@ -152,6 +152,8 @@ describe('a container of an unknown image that no longer names its data path', (
     ['a URL with a dot stays', line('--db=file:///data/./a --port=1'), line('--db=file:///data/./a --port=2')],
     ['a URL of settings is removed', { env: { CONFIG_URL: 'file:///data/a' } }, {}],
     ['a script on the volume is no longer run', line('sh /data/start.sh'), line('store')],
+    ['a script without an extension is no longer run', line('sh /data/start'), line('store')],
+    ['the variable of a disk check is removed', { env: { DISK_CHECK_PATH: '/data' } }, {}],
     ['a chown is removed', script('chown -R 1 PATH; exec store')('/data'), script('exec store')('')],
     ['an echo is removed', script('echo using PATH; exec store')('/data'), script('exec store')('')],
   ])('passes if %s', (_, old, next) => {
