@@ -72,8 +72,9 @@ describe('writeFiles()', () => {
   ])('replaces its own files for %s, also if Git has changed their line endings', (_, props) => {
     const earlier = patchOf({ ...props, services: ['old.test'] }).writeFiles('earlier');
     mkdirSync('dns');
-    for (const path of earlier)
+    for (const path of earlier) {
       writeFileSync(path.replace('earlier', 'dns'), readFileSync(path, 'utf8').replaceAll('\n', '\r\n'));
+    }
     const written = patchOf(props).writeFiles('dns');
     expect(written.filter((path) => readFileSync(path, 'utf8').includes('\r'))).toEqual([]);
     expect(written).toHaveLength(earlier.length);

@@ -18,9 +18,9 @@ import { Scenario } from '../runner/scenario';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../servers/postgres/images';
 import { VERSIONS, serverImage as redisImage } from '../servers/redis/images';
 import { ARGO_CD, Deploy, Deployer, FLUX, PLAIN_APPLY, helm } from '../support/deployers';
+import { enforcePolicies } from '../support/enforced-policies';
 import { passCronJob } from '../support/jobs';
 import { LEAP_DAY } from '../support/leap-day';
-import { enforcePolicies } from '../support/enforced-policies';
 
 /** Stores random words, and prints each one that the server has confirmed. */
 const WRITER = `while sleep 1; do

@@ -113,11 +113,12 @@ export class Pod implements Host {
     if (probe.exec) return (await container.exec(probe.exec.command)).ok;
     const { port, path } = probe.httpGet ?? probe.tcpSocket;
     const number = ports.find((each: any) => each.name === port)?.containerPort ?? port;
-    if (probe.httpGet)
+    if (probe.httpGet) {
       return fetch(`http://${this.fields.address}:${number}${path}`).then(
         ({ ok }) => ok,
         () => false,
       );
+    }
     const socket = connect(number, this.fields.address);
     return once(socket, 'connect')
       .then(

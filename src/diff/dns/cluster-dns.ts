@@ -8,7 +8,6 @@ import { blockZones, directives } from '../../model/corefile/server-block';
 import { startProblems } from '../../model/corefile/start-problem';
 import { covers, keyAddress, keyZone } from '../../model/corefile/zone';
 import { OUTLIVES_APP } from '../../model/identity/labels';
-import { foreignKeys } from '../../model/objects/hosts/foreign-keys';
 import { HELM_CONDITION, keepCommand } from '../../model/objects/helm-policy';
 import {
   HAND_OVER_STEPS,
@@ -19,6 +18,7 @@ import {
   isDnsOperator,
   isNodeCache,
 } from '../../model/objects/hosts/cluster-dns-config';
+import { foreignKeys } from '../../model/objects/hosts/foreign-keys';
 import { isKept } from '../../model/objects/pruning';
 import { type Json, map, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';

@@ -15,8 +15,9 @@ type Container = Partial<kplus.ContainerProps>;
 function declare(props: StatefulWorkloadProps, container: Container = {}, level?: string): StatefulWorkload {
   const scope = chart();
   const labels = { 'pod-security.kubernetes.io/enforce': level! };
-  if (level)
+  if (level) {
     new kplus.Namespace(scope, 'prod', { metadata: { name: 'prod', labels, annotations: Keep.annotations() } });
+  }
   const workload = new StatefulWorkload(scope, 'app', { replicas: 2, ...props });
   const main = workload.addContainer({
     image: 'example.com/app:1.0',

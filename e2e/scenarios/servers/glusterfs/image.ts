@@ -1,9 +1,9 @@
 import { readFileSync, readdirSync } from 'fs';
 import { machine } from 'os';
 import { join } from 'path';
+import { skippedBuild } from '../../../harness/build/skipped-builds';
 import { Image } from '../../../harness/images/image';
 import { busybox } from '../../../harness/images/library';
-import { skippedBuild } from '../../../harness/build/skipped-builds';
 
 export const IMAGE = 'example.com/glusterfs:10.3';
 const LIBRARIES = `/usr/lib/${machine()}-linux-gnu`;

@@ -3,10 +3,10 @@ import { dirname, join, resolve } from 'path';
 import { POSTGRES_EXPORTER } from '../../../../src/facts/catalogs/versions';
 import { runTool } from '../../../harness/build/cached-folder';
 import { condaPackages } from '../../../harness/build/conda-packages';
+import { skippedBuild } from '../../../harness/build/skipped-builds';
 import { condaPrograms } from '../../../harness/images/conda';
 import { DEFAULT_TEXTS, Image } from '../../../harness/images/image';
 import { DEBIAN_MAJOR, DEBIAN_VARIABLES, postgresRoot } from '../../../harness/images/postgres/debian';
-import { skippedBuild } from '../../../harness/build/skipped-builds';
 
 /**
  * The tag under which the tests run each major version. The image for 17 contains Debian's current build, which may be

@@ -8,13 +8,13 @@ import { KUBE_ROUTER } from '../../../harness/build/programs';
 import { ENFORCER_PACKAGES } from '../../../servers/network-policies/enforcer';
 import { Context } from '../../runner/context';
 import { Scenario } from '../../runner/scenario';
+import { enforcePolicies } from '../../support/enforced-policies';
 import { passCronJob } from '../../support/jobs';
 import { LEAP_DAY } from '../../support/leap-day';
 import { otherNamespace } from '../../support/namespaces';
 import { S3Server, s3Images } from '../../support/s3';
 import { createSecret } from '../../support/secrets';
 import { ClientFixture, client } from '../clients/fixture';
-import { enforcePolicies } from '../../support/enforced-policies';
 
 const psql = (statement: string) => `psql -XAtqw -c "${statement}"`;
 

@@ -2,7 +2,6 @@
 // driver: its provisioner fills a PVC from the volume of the PVC that has the snapshot's name.
 import { deepStrictEqual, match, strictEqual } from 'assert';
 import { Chart } from 'cdk8s';
-import { CopyFixture, SMALL_SERVER } from '../copying/fixture';
 import { Postgres, RestoreClaimsOptions } from '../../../../src';
 import { RESTORE_GUARD } from '../../../../src/workload/claims/restore-guard';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
@@ -12,6 +11,7 @@ import { Scenario } from '../../runner/scenario';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage } from '../../servers/postgres/images';
 import { Deploy, FLUX_WITHOUT_WAITING } from '../../support/deployers';
 import { podOf } from '../../support/pod';
+import { CopyFixture, SMALL_SERVER } from '../copying/fixture';
 
 const RESTORES = 10;
 const FROM_SNAPSHOT: RestoreClaimsOptions = { snapshot: 'data-source-0', ordinals: [0] };

@@ -19,8 +19,8 @@ import { PACKAGES as ALERTMANAGER_PACKAGES, alertmanagerImage } from '../../core
 import { Context } from '../../runner/context';
 import { Scenario } from '../../runner/scenario';
 import { MAJOR_VERSIONS, POSTGRES_PACKAGES, serverImage as postgresImage } from '../../servers/postgres/images';
-import { LEAP_DAY } from '../../support/leap-day';
 import { enforcePolicies } from '../../support/enforced-policies';
+import { LEAP_DAY } from '../../support/leap-day';
 
 const GUIDE = resolve(__dirname, '../../../../docs/guides/rehearsing.md');
 
