@@ -97,6 +97,7 @@ const PURE_SUBFOLDERS: AllowedImports = {
   'model/secrets': ['text', 'model/values'],
   'model/objects': ['text', 'facts', 'model/identity', 'model/corefile', 'model/values'],
   'model/paths': ['facts', 'model/objects', 'model/values'],
+  'model/dns-keys': ['model/corefile', 'model/objects', 'model/values', 'model/yaml'],
   'rules/readers': ['text', 'facts', 'model'],
   'rules/fields': ['text', 'model', 'rules/readers'],
   'rules/runner': [
@@ -115,6 +116,8 @@ const PURE_SUBFOLDERS: AllowedImports = {
     'model/identity',
     'model/objects/hosts/cluster-dns-config.ts',
     'model/objects/storage/keep-annotations.ts',
+    'model/dns-keys',
+    'model/values/json.ts',
   ],
   'cli/templates': ['text'],
   'cli/registry': ['text', 'facts', 'model'],

@@ -28,11 +28,6 @@ const ENTERS_MANIFESTS =
   `can delete it or fail the sync; in a rollback, ${HELM_CONDITION}; ` +
   `if you use one of these, read ${manualPage('guides/growing-a-volume.md')} first`;
 
-/** Whether the object is a PVC that `growTo` renders. */
-export function isGrown(object: Json): boolean {
-  return object.kind === 'PersistentVolumeClaim' && GROWN_LABEL in map(object.metadata?.labels);
-}
-
 /** Whether a PVC only records that a restore has finished. */
 export function isRestoreReceipt(claim: Json): boolean {
   return map(claim.metadata?.labels)[APP_COMPONENT] === RESTORE_RECEIPT_COMPONENT;

@@ -1,9 +1,10 @@
-import { changesOfClaim, isGrown } from './claim';
+import { changesOfClaim } from './claim';
 import { withRejectedExpansion } from './volume-expansion';
 import { GROWN_LABEL } from '../../model/identity/labels';
 import { type Json, map } from '../../model/values/json';
 import type { FieldChange } from '../changes/change';
 import { nameOf } from '../changes/object-names';
+import { isGrown } from '../manifests/grown';
 import type { Renderings } from '../manifests/renderings';
 import { updateOf, withWrittenValues } from '../manifests/update';
 

@@ -7,6 +7,7 @@ import { parse } from '../../model/corefile/parse';
 import { blockZones, directives } from '../../model/corefile/server-block';
 import { startProblems } from '../../model/corefile/start-problem';
 import { covers, keyAddress, keyZone } from '../../model/corefile/zone';
+import { foreignKeys } from '../../model/dns-keys/foreign-keys';
 import { OUTLIVES_APP } from '../../model/identity/labels';
 import { HELM_CONDITION, keepCommand } from '../../model/objects/helm-policy';
 import {
@@ -18,7 +19,6 @@ import {
   isDnsOperator,
   isNodeCache,
 } from '../../model/objects/hosts/cluster-dns-config';
-import { foreignKeys } from '../../model/objects/hosts/foreign-keys';
 import { isKept } from '../../model/objects/pruning';
 import { type Json, map, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';

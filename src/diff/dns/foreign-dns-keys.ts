@@ -1,5 +1,6 @@
 // The objects that configure the cluster's DNS are shared, so a manifest that lacks a key of the live object may remove
 // what someone else needs.
+import { fieldOf, foreignKeys, replacedValues } from '../../model/dns-keys/foreign-keys';
 import {
   HAND_OVER_STEPS,
   hasPatchAnnotations,
@@ -7,7 +8,6 @@ import {
   isDnsConfig,
   isDnsOperator,
 } from '../../model/objects/hosts/cluster-dns-config';
-import { fieldOf, foreignKeys, replacedValues } from '../../model/objects/hosts/foreign-keys';
 import type { LiveKey } from '../../model/objects/hosts/live-keys';
 import type { FieldPath, Json } from '../../model/values/json';
 import { hazard, ofWholeObject } from '../changes/change';

@@ -1,5 +1,5 @@
+import { foreignKeys } from '../../model/dns-keys/foreign-keys';
 import { isClusterDns, isCustomDns } from '../../model/objects/hosts/cluster-dns-config';
-import { foreignKeys } from '../../model/objects/hosts/foreign-keys';
 import { map } from '../../model/values/json';
 import { corefileCacheInOverride } from '../../rules/dns/corefile-cache-in-override';
 import { corefileCustomConflict } from '../../rules/dns/corefile-custom-conflict';

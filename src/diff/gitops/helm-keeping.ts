@@ -12,8 +12,9 @@ import { none, ofWholeObject } from '../changes/change';
 import { objectField } from '../changes/field';
 import { isLive } from '../changes/kept';
 import { nameOf } from '../changes/object-names';
-import { claimRemoved, isGrown } from '../claims/claim';
+import { claimRemoved } from '../claims/claim';
 import { dnsRemoved } from '../dns/cluster-dns';
+import { isGrown } from '../manifests/grown';
 import type { Renderings } from '../manifests/renderings';
 import type { Results } from '../results/results';
 

@@ -1,8 +1,8 @@
 // Our files have no mark, so a file counts as someone else's only if it has something that we never write.
 import { loadAll } from 'js-yaml';
 import type { Rendered } from './delivery/rendered';
+import { isBlockOfPatch } from '../../model/dns-keys/foreign-keys';
 import { isCustomDns, isDnsChartConfig } from '../../model/objects/hosts/cluster-dns-config';
-import { isBlockOfPatch } from '../../model/objects/hosts/foreign-keys';
 import { type Json, isMap, list, map, text } from '../../model/values/json';
 
 /** A file that writing ours would replace or break. */

@@ -1,8 +1,8 @@
 // No default is safe: rendering the object can remove what others have written, and dropping it lets a prune delete it.
 import type { IConstruct } from 'constructs';
+import { fieldOf, foreignKeys, replacedValues } from '../../model/dns-keys/foreign-keys';
 import { hasKeepPolicy } from '../../model/objects/helm-policy';
 import { HAND_OVER_STEPS, isDnsChartConfig } from '../../model/objects/hosts/cluster-dns-config';
-import { fieldOf, foreignKeys, replacedValues } from '../../model/objects/hosts/foreign-keys';
 import type { Json } from '../../model/values/json';
 import { writesHelmChart } from '../../workload/stages/helm-chart';
 import type { Advice, AdviceRefusal, ConfigMapEdit, Situation } from '../advice/advice';

@@ -1,12 +1,12 @@
 // The keys that others have put into an object that configures the cluster's DNS.
-import { corefileRole, hasPatchAnnotations, isCustomDns, isDnsOperator } from './cluster-dns-config';
-import { type AppliedBy, type LiveKey, liveKeys } from './live-keys';
-import { isZoneOfServices } from '../../corefile/own-cache-lines';
-import { parse } from '../../corefile/parse';
-import { blockZones, directives } from '../../corefile/server-block';
-import { type Json, map, text } from '../../values/json';
-import { parsedValues } from '../../yaml/helm-values';
-import { isLive } from '../live-objects';
+import { isZoneOfServices } from '../corefile/own-cache-lines';
+import { parse } from '../corefile/parse';
+import { blockZones, directives } from '../corefile/server-block';
+import { corefileRole, hasPatchAnnotations, isCustomDns, isDnsOperator } from '../objects/hosts/cluster-dns-config';
+import { type AppliedBy, type LiveKey, liveKeys } from '../objects/hosts/live-keys';
+import { isLive } from '../objects/live-objects';
+import { type Json, map, text } from '../values/json';
+import { parsedValues } from '../yaml/helm-values';
 
 interface Versions {
   readonly old?: Json;
