@@ -34,6 +34,7 @@ test('the library exports exactly the expected public names', () => {
     'IpFamily',
     'IpFamilyPolicy',
     'Kafka',
+    'Keep',
     'ManifestAssertions',
     'ManifestChecker',
     'ManifestDiff',

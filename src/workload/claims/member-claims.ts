@@ -1,32 +1,14 @@
 import { type ApiObject, Lazy } from 'cdk8s';
-import type { IConstruct } from 'constructs';
 import { RestoringSet } from './restoring-set';
+import type { WorkloadWithClaims } from './workload-with-claims';
 import { GROWN_LABEL, OUTLIVES_APP, RESTORED_LABEL } from '../../model/identity/labels';
 import { claimName } from '../../model/identity/names';
 import { RENDERED_CLAIMS_ANNOTATION, hasKeepPolicy } from '../../model/objects/helm-policy';
-import type { Defaults } from '../defaults/scopes';
-import type { StatefulIdentity } from '../identity/stateful-identity';
 import { currentManifest } from '../stages/current-manifest';
-import type { Declaration } from '../stages/declaration';
 import { guardInHelmChart, writesHelmChart } from '../stages/helm-chart';
 import { isBelow } from '../stages/in-tree';
 import type { ObjectFactory } from '../stages/plain-object';
-import type { DeclarationProblem } from '../stages/problem';
-import type { StatefulWorkloadProps } from '../stateful-workload-props';
 import type * as kube from '../values/kubernetes';
-
-export interface WorkloadWithClaims extends IConstruct {
-  readonly identity: StatefulIdentity;
-  readonly statefulSet: ApiObject;
-  readonly matchLabels: Record<string, string>;
-  readonly hasAutoscaler: boolean;
-  readonly _internals: {
-    readonly props: StatefulWorkloadProps;
-    readonly defaults: Defaults;
-    readonly declaration: Declaration;
-    report(...problems: DeclarationProblem[]): void;
-  };
-}
 
 interface MemberClaim {
   readonly object: ApiObject;

@@ -1,6 +1,6 @@
 // How the StatefulSet differs while the program calls `restoreClaims()`.
-import type { WorkloadWithClaims } from './member-claims';
 import { type GuardModel, type RestoredClaim, restoreGuard } from './restore-guard';
+import type { WorkloadWithClaims } from './workload-with-claims';
 import { JOB_BUSYBOX } from '../../facts/catalogs/versions';
 import { type Json, list } from '../../model/values/json';
 import { replicasZero } from '../../rules/identity/replicas-zero';

@@ -1,6 +1,6 @@
 import { Size } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
-import { Credentials, ManifestDiff, Postgres, StatefulWorkloadProps } from '../../../src';
+import { Credentials, Keep, ManifestDiff, Postgres, StatefulWorkloadProps } from '../../../src';
 import { oldProtection } from '../../old-protection';
 import { rendered } from '../../servers/support';
 
@@ -8,7 +8,7 @@ const NEW = { preventDeletion: true };
 
 const server = (workload: StatefulWorkloadProps, name = 'db', growTo?: Size): any[] =>
   rendered((chart) => {
-    const annotations = { 'argocd.argoproj.io/sync-options': 'Validate=false' };
+    const annotations = Keep.annotations({ 'argocd.argoproj.io/sync-options': 'Validate=false' });
     new kplus.Namespace(chart, 'Namespace', { metadata: { name: 'prod', annotations } });
     new Postgres(chart, name, {
       version: '17.10',
