@@ -37,6 +37,19 @@ test('each section of the changelog begins with its upgrade steps', () => {
   for (const notes of releases) expect(/^### .*/m.exec(notes)?.[0]).toMatch(/^### Upgrading from /);
 });
 
+describe('the changelog', () => {
+  const wordsIn = (text: string): number => text.trim().split(/\s+/).length;
+
+  test('has at most 900 words in the section of the newest release', () => {
+    const [, newest] = read('CHANGELOG.md').split(/^(?=## )/m);
+    expect(wordsIn(newest)).toBeLessThanOrEqual(900);
+  });
+
+  test('has at most 2,900 words', () => {
+    expect(wordsIn(read('CHANGELOG.md'))).toBeLessThanOrEqual(2_900);
+  });
+});
+
 test.each(['docs/guides/installing.md', 'docs/plus-33.md', 'examples/platform-template/package.json'])(
   '%s uses the current version in every file name of an npm tarball or a Python wheel',
   (file) => {
