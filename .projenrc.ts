@@ -161,8 +161,6 @@ for (const pattern of [
 ]) {
   project.prettier!.addIgnorePattern(pattern);
 }
-// 1.13.0 names native packages that are not all published, and `npm ci` refuses a lock file without them.
-project.package.addPackageResolutions('unrs-resolver@1.12.2');
 // This repository has the same tools with install scripts as a new app.
 project.package.addField('allowScripts', DENIED_SCRIPTS);
 // The npm package needs Node alone; the Python package needs Python (`npx projen package-all`).
