@@ -30,6 +30,12 @@ function restored(props: StatefulWorkloadProps = {}, scope = chart(), options: l
 const guardIn = (scope: Chart): any => pod(scope).initContainers[0];
 
 describe('the guard of restoreClaims()', () => {
+  test('is not in a complete snapshot, so that the stored ones still match', () => {
+    const lines = library.IdentitySnapshot.complete(restored().chart).text.split('\n');
+    const mounts = lines.map((line) => line.trim()).filter((line) => line.startsWith('mounted at'));
+    expect(mounts).toEqual(['mounted at /data in main']);
+  });
+
   test('is the first init container, and reads the volume without privileges', () => {
     const { workload, chart: scope } = restored();
     workload.addInitContainer({ name: 'prepare', image: 'example/db:1' });

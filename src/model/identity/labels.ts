@@ -60,6 +60,8 @@ export const POD_ORDINAL_ENV = 'POD_ORDINAL';
 
 /** Marks PVCs that are restored from snapshots. The value is the name of the StatefulSet. */
 export const RESTORED_LABEL = 'cdk8s-stateful.dev/restored';
+/** The init container that keeps a restored pod from starting on an empty volume. */
+export const RESTORE_GUARD = 'check-restore';
 
 /** Marks PVCs that request more storage than their volume claim template. The value is the StatefulSet's name. */
 export const GROWN_LABEL = 'cdk8s-stateful.dev/grown';

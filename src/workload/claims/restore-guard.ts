@@ -1,10 +1,9 @@
 // If a tool applies the StatefulSet before a restored PVC, as Flux can, the controller creates an empty PVC of that name.
-import { POD_NAME_ENV } from '../../model/identity/labels';
+import { POD_NAME_ENV, RESTORE_GUARD } from '../../model/identity/labels';
 import { type Json, list, map } from '../../model/values/json';
 import { withoutUndefined } from '../values/compact';
 import type * as kube from '../values/kubernetes';
 
-export const RESTORE_GUARD = 'check-restore';
 const MOUNTS = '/restored';
 /** The user `nobody` of BusyBox. */
 const NOBODY = 65534;

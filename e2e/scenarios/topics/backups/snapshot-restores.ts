@@ -3,7 +3,7 @@
 import { deepStrictEqual, match, strictEqual } from 'assert';
 import { Chart } from 'cdk8s';
 import { Postgres, RestoreClaimsOptions } from '../../../../src';
-import { RESTORE_GUARD } from '../../../../src/workload/claims/restore-guard';
+import { RESTORE_GUARD } from '../../../../src/model/identity/labels';
 import { KubernetesObject } from '../../../harness/control-plane/resource-paths';
 import { jobBusybox } from '../../../harness/images/library';
 import { Context } from '../../runner/context';

@@ -1,4 +1,5 @@
 import { type Fact, fact, sortedBy } from './snapshot-block';
+import { RESTORE_GUARD } from '../../../model/identity/labels';
 import type { ContainerView, SetView } from '../../../model/objects/set-view';
 import { claimNames, devicesOf, isWithin, type MountView, mountsOf } from '../../../model/objects/storage/mounts';
 import { isSecretName } from '../../../model/secrets/names';
@@ -120,7 +121,9 @@ function inline(value: unknown): string {
  * @param described the volumes that have lines of their own
  */
 function useLines(set: SetView, volume: string, described: ReadonlySet<string>): string[] {
-  const mounts = set.containers.flatMap((holder) => [...mountsOf(holder), ...devicesOf(holder)]);
+  // The guard comes and goes with a restore, and only checks that the volume is not empty.
+  const users = set.containers.filter(({ container }) => container.name !== RESTORE_GUARD);
+  const mounts = users.flatMap((holder) => [...mountsOf(holder), ...devicesOf(holder)]);
   const own = mounts.filter(({ name }) => name === volume);
   if (own.length === 0) return ['not mounted'];
 
