@@ -1,8 +1,9 @@
 import { filledFields, filledLabels } from './controllers';
 import { isSame } from '../diff/changes/differences';
-import { DEFAULTS, LAST_APPLIED, filledIn } from '../diff/changes/filled-in';
+import { DEFAULTS, filledIn } from '../diff/changes/filled-in';
 import { isLive, lastApplied } from '../diff/changes/kept';
 import { written } from '../diff/changes/quantity';
+import { LAST_APPLIED } from '../model/values/applied-size';
 import { Json, isMap, list, map } from '../model/values/json';
 import { fieldsOf } from '../rules/fields/known-fields';
 import { compact } from '../workload/values/compact';

@@ -1,14 +1,12 @@
 import { amountOf, written } from './quantity';
 import { parseImage, isValidImage } from '../../facts/image';
 import { needsTwoClusterIps } from '../../model/objects/network/services';
+import { LAST_APPLIED } from '../../model/values/applied-size';
 import { type Json, isMap, list, map, unquoted } from '../../model/values/json';
 import { enabledSince } from '../../rules/fields/gated-fields';
 import { KnownField, fieldsOf } from '../../rules/fields/known-fields';
 
 type FieldsToFill = Record<string, any>;
-
-/** The annotation in which `kubectl apply` records the manifest that it last applied. */
-export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
  * Returns a copy of an object as the API server would store it: with defaults, and without empty fields, status and

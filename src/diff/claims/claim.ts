@@ -5,11 +5,11 @@ import { HELM_CONDITION, hasKeepPolicy, keepCommand } from '../../model/objects/
 import { isKept } from '../../model/objects/pruning';
 import { missingKeepAnnotations } from '../../model/objects/storage/deletion-policies';
 import { CLASS_ANNOTATION, MARK_DEFAULT_CLASS, storageClassOf } from '../../model/objects/storage/storage-class';
+import { LAST_APPLIED } from '../../model/values/applied-size';
 import { type Json, map } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { type FieldChange, type Classification, hazard, inPlace, none, rejected } from '../changes/change';
 import { type Difference, differences } from '../changes/differences';
-import { LAST_APPLIED } from '../changes/filled-in';
 import { isLive } from '../changes/kept';
 import type { NeighbourChange } from '../manifests/neighbour-change';
 

@@ -1,6 +1,5 @@
+import { LAST_APPLIED } from '../values/applied-size';
 import { type Json, map, text } from '../values/json';
-
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** Whether the object was read from a cluster. */
 export function isLive(object: Json): boolean {

@@ -3,7 +3,7 @@ import { type Json, map } from './json';
 /** The maximum total size of an object's annotations, including their keys. */
 export const MOST_ANNOTATION_BYTES = 256 * 1024;
 /** A client-side apply keeps the whole object in this annotation. */
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** The size of an object's annotations once a client-side apply has added its copy. */
 export function annotationBytesAfterApply({ metadata, ...rest }: Json): number {

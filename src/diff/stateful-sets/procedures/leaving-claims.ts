@@ -1,10 +1,10 @@
 import { SetCommands, type Transition } from './transition';
 import { claimName } from '../../../model/identity/names';
+import { LAST_APPLIED } from '../../../model/values/applied-size';
 import { type Json, list } from '../../../model/values/json';
 import type { ManualSteps } from '../../changes/procedure';
 
 const KEPT_BY_HELM = 'helm.sh/resource-policy';
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 const APPLY_SET = 'applyset.kubernetes.io/part-of';
 
 const annotationColumn = (key: string): string => `:.metadata.annotations.${key.replaceAll('.', '\\.')}`;
