@@ -3,6 +3,7 @@ import type { ContainerView, SetView } from '../../model/objects/set-view';
 import { type Json, list, shown, text } from '../../model/values/json';
 import { manualPage } from '../../text/manual';
 import { causing } from '../../text/message';
+import { CONTAINER } from '../constraints/rows';
 import type { Problem, Rule } from '../rule';
 
 /** The labels that Kubernetes copies from a node to its pods. */
@@ -16,6 +17,7 @@ export const zoneVariableGuarded: Rule = {
   title: 'a container does not start with an empty variable in place of its zone',
   source:
     'KEP-4742 (PodTopologyLabelsAdmission, on by default from 1.35); runs of Kubernetes v1.34.3 with and without that gate',
+  dependsOn: [`${CONTAINER}.{env[].name,volumeMounts}`],
   set: (set, report, target) => {
     for (const holder of set.containers) {
       list(holder.container.env).forEach((variable, i) => {
