@@ -405,7 +405,25 @@ describe('restoring nodes before the scenarios', () => {
     return { client: client as any, patched };
   }
 
-  const node = (name: string, spec: object) => ({ kind: 'Node', metadata: { name }, spec, status: READY });
+  const IN_A_ZONE = { 'topology.kubernetes.io/zone': 'zone-a' };
+  const node = (name: string, spec: object, labels: object = IN_A_ZONE) => ({
+    kind: 'Node',
+    metadata: { name, labels },
+    spec,
+    status: READY,
+  });
+
+  test('gives a node the zone label back that a killed run has removed', async () => {
+    const patches: unknown[] = [];
+    const client: any = {
+      get: async () => ({ items: [node('node-1', {}), node('node-2', {}, {})] }),
+      patch: async (...args: unknown[]) => patches.push(args),
+    };
+    await freeNodes(client, '/cluster', () => {});
+    expect(patches).toEqual([
+      ['/api/v1/nodes/node-2', { metadata: { labels: { 'topology.kubernetes.io/zone': 'zone-b' } } }],
+    ]);
+  });
 
   test('uncordons and untaints the nodes that a killed run left cordoned or out of service, and leaves the others alone', async () => {
     const { client, patched } = serverOf({
