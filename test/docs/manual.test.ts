@@ -27,8 +27,8 @@ describe('the guides', () => {
   });
 });
 
-test('the guides and the reference together have at most 62,200 words', () => {
-  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(62_200);
+test('the guides and the reference together have at most 62,000 words', () => {
+  expect(totalWordsOf([...pagesIn('guides'), ...pagesIn('reference')])).toBeLessThanOrEqual(62_000);
 });
 
 test('ARCHITECTURE.md has at most 1,300 words', () => {
