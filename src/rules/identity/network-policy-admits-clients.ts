@@ -8,6 +8,7 @@ import type { SetView } from '../../model/objects/set-view';
 import { type Json, list, map, shown, text } from '../../model/values/json';
 import { explained } from '../../text/message';
 import { CONTAINER } from '../constraints/rows';
+import { peerConnections } from '../readers/peer-connections';
 import { PEER_PORT_NAME, peerPortsOf } from '../readers/peer-ports';
 import type { Rule } from '../rule';
 
@@ -54,7 +55,8 @@ export const networkPolicyAdmitsClients: Rule = {
       });
     }
     for (const set of all.sets.filter((each) => !reported.has(each) && closing(each, 'ingress').length > 0)) {
-      const refused = connectionsTo(set).flatMap(({ client, closedFor }) => (closedFor === 'ingress' ? client : []));
+      const closed = connectionsTo(set).flatMap(({ client, closedFor }) => (closedFor === 'ingress' ? client : []));
+      const refused = closed.filter((client) => !isPeerOf(set, client));
       if (refused.length === 0) continue;
       const what = `no NetworkPolicy lets ${namesOfUsers(refused)} connect to StatefulSet ${shown(set.name)}`;
       const message = explained(what, 'those pods name one of its Services, and their connections time out');
@@ -62,6 +64,11 @@ export const networkPolicyAdmitsClients: Rule = {
     }
   },
 };
+
+/** The rule `network-policy-admits-peers` judges these connections, and knows their ports. */
+function isPeerOf(set: SetView, client: SetView): boolean {
+  return client.object.kind === 'StatefulSet' && peerConnections(client).some(({ to }) => to === set);
+}
 
 /** The one StatefulSet that a client Service leads to; undefined if it selects several, or may be meant for peers. */
 function servedTo({ headless, externalName, governs, selects, member, peerOf }: ServiceView): SetView | undefined {

@@ -118,6 +118,31 @@ describe('a client that a NetworkPolicy admits', () => {
   });
 });
 
+describe('a StatefulSet that names a headless Service without a port', () => {
+  const headless = object('v1', 'Service', 'seeds', {
+    clusterIP: 'None',
+    selector: { app: 'db' },
+    ports: [{ port: 9200 }],
+  });
+  const joining = { ...client(variable('SEED_HOSTS', 'seeds')), kind: 'StatefulSet' };
+  const DECLARED = {
+    ports: [
+      { name: 'transport', containerPort: 7000 },
+      { name: 'metrics', containerPort: 9187 },
+    ],
+  };
+
+  test.each<[string, object, number, string[]]>([
+    ['a port that only the container declares', DECLARED, 7000, []],
+    ["the known port of the server's peers", { image: 'elasticsearch:8.15.0' }, 9300, []],
+    ['the port of the metrics', DECLARED, 9187, LOCKED_OUT],
+    ['a port that the pods do not have', DECLARED, 9300, LOCKED_OUT],
+  ])('is judged by whether it may use %s', (_, container, port, expected) => {
+    const server = [...withPort('sql', { replicas: 1, container }), headless];
+    expect(hazardsOf([joining], [joining, admitting({ from: [ORDERS], ports: [{ port }] })], server)).toEqual(expected);
+  });
+});
+
 test('a client that never had access stops nothing', () => {
   expect(hazardsOf([client(), CLOSED], [client(URL, 'other'), CLOSED])).toEqual([]);
   expect(hazardsOf([CLOSED], [client(), CLOSED])).toEqual([]);

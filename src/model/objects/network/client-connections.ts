@@ -10,6 +10,8 @@ import { referencesOf } from '../references';
 import type { SetView } from '../set-view';
 import { otherPodTemplates } from '../workloads';
 
+const METRICS = /metric|export/;
+
 /** The workloads whose settings name a Service of a server, each with the direction that NetworkPolicies close, if any. */
 export function connectionsTo(server: SetView): Array<{ client: SetView; closedFor?: Direction }> {
   if (server.pod.hostNetwork === true || hasUnreadPolicies(server.all)) return [];
@@ -20,7 +22,13 @@ export function connectionsTo(server: SetView): Array<{ client: SetView; closedF
       const readers = podsUsing(server.all).get(object) ?? [];
       const clients = readers.flatMap(({ pods, keys }) => (keys.length === 0 || keys.includes(called!) ? pods : []));
       const running = clients.filter((client) => ports.length > 0 && isClient(client, server));
-      return running.map((client) => ({ client, closedFor: closedDirection(client, server, ports) }));
+      return running.map((client) => {
+        const mayJoin = spec.clusterIP === 'None' && port === undefined && client.object.kind === 'StatefulSet';
+        return {
+          client,
+          closedFor: closedDirection(client, server, mayJoin ? [...ports, ...podPorts(server)] : ports),
+        };
+      });
     }),
   );
 }
@@ -52,11 +60,23 @@ function isClient({ object, name, spec, pod, templateLabels }: SetView, server: 
 /** The ports of the pods on which a connection may arrive. A client that names no port does not mean the metrics. */
 function portsBehind(server: SetView, { clusterIP, ports }: Json, named?: number | string): Listening[] {
   if (clusterIP === 'None' && typeof named === 'number') return [{ port: named }];
-  const meant = list(ports).filter((each) => each && (named ? each.port === named : !/metric|export/.test(each.name)));
+  const meant = list(ports).filter((each) => each && (named ? each.port === named : !METRICS.test(each.name)));
   return meant.flatMap((each) => {
     const target = clusterIP === 'None' ? each.port : (each.targetPort ?? each.port);
     const port = typeof target === 'string' ? namedPort(server, each)?.containerPort : target;
     return Number.isInteger(port) ? { port, protocol: each.protocol } : [];
+  });
+}
+
+/** A headless Service leads to every port of the pods, so it need not list the one on which another StatefulSet joins them. */
+function podPorts({ containers, all }: SetView): Listening[] {
+  return containers.flatMap(({ container }) => {
+    const declared = list(container.ports).filter((each) => each && !METRICS.test(each.name));
+    const ofPeers = all.serverIn(container)?.software.peerPorts ?? [];
+    return [
+      ...declared.map(({ containerPort, protocol }) => ({ port: containerPort, protocol })),
+      ...ofPeers.map((port) => ({ port })),
+    ];
   });
 }
 
