@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Keeps the source maps, TypeScript files and browser builds of the bundled dependencies out of the package.
+ * Keeps the source maps, TypeScript files and other builds of the bundled dependencies out of the package.
  *
  * The field `files` of our package.json does not apply to these dependencies, but npm obeys an .npmignore in their
  * subfolders. Deleting the files instead would take the declarations from our own compiler.
@@ -8,7 +8,9 @@
 const { readFileSync, readdirSync, writeFileSync } = require('node:fs');
 const { join } = require('node:path');
 
-const UNUSED = ['*.map', '*.ts', '*.d.mts', 'browser/'];
+/** The library loads its dependencies with `require()`, which chooses the CommonJS build where there are several. */
+const OTHER_BUILDS = ['browser', 'esm'];
+const UNUSED = ['*.map', '*.ts', '*.d.mts', ...OTHER_BUILDS.map((folder) => `${folder}/`)];
 
 /**
  * The folders of the packages that npm packs with ours, including their own dependencies.
@@ -26,7 +28,7 @@ function bundledFolders(root) {
 function ignoreUnusedFiles(folder) {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     if (!entry.isDirectory() || entry.name === 'node_modules') continue;
-    const patterns = entry.name === 'browser' ? ['*'] : UNUSED;
+    const patterns = OTHER_BUILDS.includes(entry.name) ? ['*'] : UNUSED;
     writeFileSync(join(folder, entry.name, '.npmignore'), `${patterns.join('\n')}\n`);
   }
 }
