@@ -48,7 +48,7 @@ const rehearseData: Scenario = {
     match(echoed!.message, /^does not print the word/);
 
     const pair = stage.synth('pair.yaml', members({ replicas: 2 }));
-    const { failure: refused } = await stage.report(1, [pair, '--write=false', '--read=true', '--timeout=75']);
+    const { failure: refused } = await stage.report(1, [pair, '--write=false $WORD', '--read=true', '--timeout=75']);
     strictEqual(
       `${refused!.step}: ${refused!.message}`,
       'start: fails the command of --write, and so does every other pod',
