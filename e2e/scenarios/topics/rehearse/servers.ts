@@ -1,5 +1,5 @@
 // Tries the command `rehearse` with real servers.
-import { deepStrictEqual, match } from 'assert';
+import { deepStrictEqual, strictEqual } from 'assert';
 import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { Chart, Size } from 'cdk8s';
@@ -119,7 +119,7 @@ async function passesEveryRound(context: Context, stage: Stage, args: readonly s
 const rehearseNomad: Scenario = {
   name: 'rehearse-nomad',
   description:
-    "`rehearse` fails a Nomad that stores the IP addresses of its pods at a restart, and passes the guide's Nomad with peer Services",
+    "`rehearse` fails a Nomad that stores the IP addresses of its pods once all of them have stopped, and passes the guide's Nomad with peer Services",
   system: 'Nomad',
   images: () => [nomadImage()],
   slow: true,
@@ -130,12 +130,10 @@ const rehearseNomad: Scenario = {
       `--write=wget -qO- --post-data '{"Items":{"v":"1"}}' http://127.0.0.1:4646/v1/var/$WORD`,
       '--read=wget -qO- http://127.0.0.1:4646/v1/vars',
     ];
-    const { failure } = await stage.report(1, [
-      synth(withPodAddresses(peerExample('nomad'))),
-      ...args,
-      '--timeout=240',
-    ]);
-    match(failure!.step, /^(delete-first-pod|rolling-restart|stop-and-start)$/);
+    // While a majority keeps its addresses, Nomad replaces a member that has moved, which takes minutes for each pod.
+    const onlyStop = ['--skip=delete-first-pod', '--skip=rolling-restart', '--timeout=150'];
+    const { failure } = await stage.report(1, [synth(withPodAddresses(peerExample('nomad'))), ...args, ...onlyStop]);
+    strictEqual(failure!.step, 'stop-and-start');
     await passesEveryRound(context, stage, [synth(peerExample('nomad')), ...args]);
   },
 };
